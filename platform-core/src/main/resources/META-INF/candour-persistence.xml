@@ -4,7 +4,7 @@
     Transactions are begun and ended by the store itself, not by the server (RESOURCE_LOCAL): the same
     code then runs in the server, in tests and in benchmarks, and a lost race is tried again in a new
     transaction. It has this name so that the server does not open it too, on a data source of its own.
-    StoreUnit opens it and is told the connections.
+    StorePersistenceUnit opens it and is told the connections.
   -->
   <persistence-unit name="candour" transaction-type="RESOURCE_LOCAL">
     <provider>org.eclipse.persistence.jpa.PersistenceProvider</provider>
@@ -13,7 +13,7 @@
     <validation-mode>NONE</validation-mode>
     <properties>
       <property name="jakarta.persistence.schema-generation.database.action" value="none"/>
-      <property name="eclipselink.target-database" value="org.candour.persistence.Dialect"/>
+      <property name="eclipselink.target-database" value="org.candour.persistence.ManualCommitMySqlPlatform"/>
       <property name="eclipselink.jdbc.batch-writing" value="JDBC"/>
       <property name="eclipselink.jdbc.batch-writing.size" value="200"/>
       <!-- what is read in a transaction is read on its connection, and sees what it wrote -->

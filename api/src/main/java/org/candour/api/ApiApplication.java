@@ -8,72 +8,72 @@ import java.util.Set;
 import org.candour.api.actions.ActionResource;
 import org.candour.api.actions.ActionsResource;
 import org.candour.api.calendar.ClosuresResource;
-import org.candour.api.callbacks.CallbacksResource;
+import org.candour.api.callbacks.WebhooksResource;
 import org.candour.api.cases.AccessRequestsResource;
-import org.candour.api.cases.AccessResource;
+import org.candour.api.cases.CaseAccessLogResource;
+import org.candour.api.cases.CaseAccessResource;
+import org.candour.api.cases.CaseSearchResource;
 import org.candour.api.cases.CasesResource;
-import org.candour.api.cases.FindResource;
 import org.candour.api.cases.JournalResource;
 import org.candour.api.cases.NoticesResource;
 import org.candour.api.cases.PaperResource;
-import org.candour.api.cases.PartnershipReadingsResource;
-import org.candour.api.cases.ReadingsResource;
+import org.candour.api.cases.PartnershipAccessLogResource;
+import org.candour.api.cases.PreviousReferralsResource;
 import org.candour.api.cases.ReferralFormsResource;
-import org.candour.api.cases.ReferredBeforeResource;
-import org.candour.api.cases.WorkResource;
-import org.candour.api.edge.DescriptionDate;
-import org.candour.api.edge.Gzip;
-import org.candour.api.edge.NoForms;
-import org.candour.api.edge.NotStored;
-import org.candour.api.edge.SignedInOnly;
-import org.candour.api.edge.SizeLimit;
-import org.candour.api.edge.TooOftenAnswer;
-import org.candour.api.edge.UnknownParameters;
+import org.candour.api.cases.WorkListResource;
+import org.candour.api.edge.ApiRateLimitFilter;
+import org.candour.api.edge.ApiVersionFilter;
+import org.candour.api.edge.AuthenticationFilter;
+import org.candour.api.edge.BodySizeLimitFilter;
+import org.candour.api.edge.FormRejectionFilter;
+import org.candour.api.edge.GzipResponseFilter;
+import org.candour.api.edge.NoStoreFilter;
+import org.candour.api.edge.UnknownParametersFilter;
 import org.candour.api.files.CaseFilesResource;
 import org.candour.api.files.MeetingFilesResource;
 import org.candour.api.frameworks.CallerResource;
-import org.candour.api.frameworks.DraftTrialResource;
+import org.candour.api.frameworks.CaseMigrationResource;
+import org.candour.api.frameworks.DraftDryRunResource;
+import org.candour.api.frameworks.FrameworkCheckResource;
 import org.candour.api.frameworks.FrameworksResource;
-import org.candour.api.frameworks.MovesResource;
 import org.candour.api.frameworks.PartnershipsResource;
 import org.candour.api.frameworks.PolicyResource;
-import org.candour.api.frameworks.TrialResource;
-import org.candour.api.json.JsonBodies;
+import org.candour.api.json.JsonMessageBodyProvider;
 import org.candour.api.letters.LetterResource;
 import org.candour.api.lists.SpreadsheetsResource;
 import org.candour.api.meetings.DutiesResource;
 import org.candour.api.meetings.MeetingsResource;
 import org.candour.api.minutes.MinutesResource;
-import org.candour.api.notes.OwnNotesResource;
-import org.candour.api.notes.OwnTasksResource;
+import org.candour.api.notes.PrivateNotesResource;
+import org.candour.api.notes.PrivateTasksResource;
 import org.candour.api.operator.OperatorResource;
 import org.candour.api.packs.MeetingPacksResource;
 import org.candour.api.packs.ReviewPacksResource;
 import org.candour.api.people.JoinResource;
 import org.candour.api.people.MailResource;
 import org.candour.api.people.PeopleResource;
-import org.candour.api.policy.ConfirmedReadingsResource;
+import org.candour.api.policy.ConfirmedInterpretationsResource;
 import org.candour.api.policy.DraftsResource;
+import org.candour.api.policy.PolicyTextDryRunResource;
 import org.candour.api.policy.PolicyUpdateResource;
 import org.candour.api.policy.ProposalsResource;
 import org.candour.api.policy.TemplatesResource;
-import org.candour.api.policy.TextTrialResource;
 import org.candour.api.policy.VersionsResource;
-import org.candour.api.problem.EveryException;
+import org.candour.api.problem.ProblemMapper;
 import org.candour.api.record.ExportResource;
-import org.candour.api.record.HeadsResource;
-import org.candour.api.record.KeysResource;
 import org.candour.api.record.RefusalsResource;
+import org.candour.api.record.SigningKeysResource;
+import org.candour.api.record.TreeHeadsResource;
 import org.candour.api.retention.ErasureResource;
 import org.candour.api.retention.RetentionResource;
 import org.candour.api.returns.AgencyMailsResource;
 import org.candour.api.returns.ReturnResource;
 import org.candour.api.sandbox.SandboxResource;
-import org.candour.api.scrutiny.ComparisonResource;
-import org.candour.api.scrutiny.ReviewsResource;
+import org.candour.api.scrutiny.PartnershipComparisonResource;
+import org.candour.api.scrutiny.ReviewStatisticsResource;
 import org.candour.api.scrutiny.SamplesResource;
 import org.candour.api.subjectaccess.SubjectAccessResource;
-import org.candour.edge.AskedFor;
+import org.candour.edge.EndpointNameFilter;
 import org.eclipse.microprofile.auth.LoginConfig;
 
 /**
@@ -93,28 +93,28 @@ public class ApiApplication extends Application {
         OperatorResource.class,
         CallerResource.class,
         FrameworksResource.class,
-        TrialResource.class,
+        FrameworkCheckResource.class,
         PolicyResource.class,
         DraftsResource.class,
         ProposalsResource.class,
         VersionsResource.class,
         TemplatesResource.class,
         PolicyUpdateResource.class,
-        ConfirmedReadingsResource.class,
+        ConfirmedInterpretationsResource.class,
         SandboxResource.class,
         CasesResource.class,
         ReferralFormsResource.class,
         NoticesResource.class,
-        FindResource.class,
+        CaseSearchResource.class,
         SubjectAccessResource.class,
-        ReferredBeforeResource.class,
+        PreviousReferralsResource.class,
         AgencyMailsResource.class,
         JournalResource.class,
-        AccessResource.class,
+        CaseAccessResource.class,
         AccessRequestsResource.class,
         ExportResource.class,
-        HeadsResource.class,
-        KeysResource.class,
+        TreeHeadsResource.class,
+        SigningKeysResource.class,
         RefusalsResource.class,
         PaperResource.class,
         ReturnResource.class,
@@ -125,42 +125,42 @@ public class ApiApplication extends Application {
         ReviewPacksResource.class,
         MeetingPacksResource.class,
         MinutesResource.class,
-        ReadingsResource.class,
-        PartnershipReadingsResource.class,
-        WorkResource.class,
+        CaseAccessLogResource.class,
+        PartnershipAccessLogResource.class,
+        WorkListResource.class,
         SpreadsheetsResource.class,
         LetterResource.class,
-        OwnNotesResource.class,
-        OwnTasksResource.class,
+        PrivateNotesResource.class,
+        PrivateTasksResource.class,
         MeetingsResource.class,
-        ComparisonResource.class,
-        ReviewsResource.class,
+        PartnershipComparisonResource.class,
+        ReviewStatisticsResource.class,
         SamplesResource.class,
-        MovesResource.class,
-        DraftTrialResource.class,
-        TextTrialResource.class,
+        CaseMigrationResource.class,
+        DraftDryRunResource.class,
+        PolicyTextDryRunResource.class,
         DutiesResource.class,
         ClosuresResource.class,
         MailResource.class,
-        CallbacksResource.class,
+        WebhooksResource.class,
         RetentionResource.class,
         ErasureResource.class,
         PeopleResource.class,
         JoinResource.class,
-        ProblemsResource.class,
+        ProblemTypesResource.class,
         OpenApiResource.class,
-        LanguageResource.class,
-        JsonBodies.class,
-        EveryException.class,
-        SignedInOnly.class,
-        DescriptionDate.class,
-        UnknownParameters.class,
-        NoForms.class,
-        TooOftenAnswer.class,
-        AskedFor.class,
-        SizeLimit.class,
-        Gzip.class,
-        NotStored.class);
+        FrameworkLanguageResource.class,
+        JsonMessageBodyProvider.class,
+        ProblemMapper.class,
+        AuthenticationFilter.class,
+        ApiVersionFilter.class,
+        UnknownParametersFilter.class,
+        FormRejectionFilter.class,
+        ApiRateLimitFilter.class,
+        EndpointNameFilter.class,
+        BodySizeLimitFilter.class,
+        GzipResponseFilter.class,
+        NoStoreFilter.class);
   }
 
   /**

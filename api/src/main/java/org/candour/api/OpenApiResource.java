@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
-import org.candour.api.edge.OpenToAll;
+import org.candour.api.edge.PublicEndpoint;
 
 /** Serves the OpenAPI specification of the REST API. */
 @Path("openapi")
-@OpenToAll
+@PublicEndpoint
 public class OpenApiResource {
   /** Returns the specification as YAML. */
   @GET

@@ -19,10 +19,10 @@ class ExamplesTest {
 
   static Stream<Example> examples() {
     List<Example> found = new ArrayList<>();
-    for (JsonNode media : Description.read().findValues("application/json")) {
+    for (JsonNode media : OpenApiSpecFixture.read().findValues("application/json")) {
       collect(media, found);
     }
-    for (JsonNode media : Description.read().findValues("application/problem+json")) {
+    for (JsonNode media : OpenApiSpecFixture.read().findValues("application/problem+json")) {
       collect(media, found);
     }
     return found.stream();
@@ -40,12 +40,12 @@ class ExamplesTest {
   @ParameterizedTest
   @MethodSource("examples")
   void fits(Example example) {
-    assertEquals(List.of(), Description.wrongWith(example.schema(), example.value()));
+    assertEquals(List.of(), OpenApiSpecFixture.validate(example.schema(), example.value()));
   }
 
   @Test
-  void what_does_not_fit_is_found() throws Exception {
+  void a_mismatch_is_detected() throws Exception {
     JsonNode wrong = new ObjectMapper().readTree("{\"do\": \"depart\"}");
-    assertFalse(Description.wrongWith("MeetingEntry", wrong).isEmpty());
+    assertFalse(OpenApiSpecFixture.validate("MeetingEntry", wrong).isEmpty());
   }
 }

@@ -18,16 +18,16 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.api.cases.AccessForms;
-import org.candour.api.cases.CaseForms;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.BadInput;
-import org.candour.api.json.Form;
+import org.candour.api.cases.AccessCommandParser;
+import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.json.InvalidRequestException;
+import org.candour.api.json.JsonRequest;
 import org.candour.api.json.JsonTimes;
-import org.candour.api.meetings.MeetingForms;
-import org.candour.api.people.PeopleForms;
-import org.candour.api.retention.RetentionForms;
-import org.candour.config.Catalogue;
+import org.candour.api.meetings.MeetingCommandParser;
+import org.candour.api.people.PeopleCommandParser;
+import org.candour.api.retention.RetentionCommandParser;
+import org.candour.config.BundledFrameworks;
 import org.candour.framework.Framework;
 import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
@@ -41,57 +41,57 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @DisplayName("The OpenAPI specification documents the length and year limits of request fields")
 class LimitsTest {
-  private static final Framework ANY = Catalogue.all().values().iterator().next();
+  private static final Framework ANY = BundledFrameworks.all().values().iterator().next();
   private static final JsonNodeFactory MAKE = JsonNodeFactory.instance;
-  private static final JsonNode SCHEMAS = Description.read().at("/components/schemas");
+  private static final JsonNode SCHEMAS = OpenApiSpecFixture.read().at("/components/schemas");
   private static final Pattern AT_MOST = Pattern.compile("at most (\\d+)( characters)?\\.");
 
   /** Every JSON request, by schema name, with its parser. */
-  private static final Map<String, BiConsumer<Form, Framework>> SENT =
+  private static final Map<String, BiConsumer<JsonRequest, Framework>> SENT =
       new TreeMap<>(
           Map.of(
               "Referral",
-              CaseForms::referral,
+              CaseCommandParser::referral,
               "CaseEntry",
-              CaseForms::read,
+              CaseCommandParser::read,
               "AccessRequest",
-              (form, any) -> AccessForms.request(form),
+              (form, any) -> AccessCommandParser.request(form),
               "AccessEntry",
-              (form, any) -> AccessForms.read(form),
+              (form, any) -> AccessCommandParser.read(form),
               "MeetingCall",
-              (form, any) -> MeetingForms.call(form, "panel"),
+              (form, any) -> MeetingCommandParser.call(form, "panel"),
               "DutyEntry",
-              (form, any) -> MeetingForms.duty(form, "audit"),
+              (form, any) -> MeetingCommandParser.duty(form, "audit"),
               "MeetingEntry",
-              MeetingForms::read,
+              MeetingCommandParser::read,
               "RetentionEntry",
-              (form, any) -> RetentionForms.read(form),
+              (form, any) -> RetentionCommandParser.read(form),
               "PeopleEntry",
-              (form, any) -> PeopleForms.read(form, any, false)));
+              (form, any) -> PeopleCommandParser.read(form, any, false)));
 
   /** A request schema and its parser. */
-  record One(String schema, BiConsumer<Form, Framework> reader) {
+  record RequestSchema(String schema, BiConsumer<JsonRequest, Framework> reader) {
     @Override
     public String toString() {
       return schema;
     }
 
     /** Returns the validation errors for this request, by field. */
-    Map<String, Reason> faults(ObjectNode sent) {
-      Form form = Form.of(sent);
+    Map<String, Reason> errors(ObjectNode sent) {
+      JsonRequest form = JsonRequest.of(sent);
       reader.accept(form, ANY);
-      TermsOf.of(form);
+      CommandOptionsParser.of(form);
       Map<String, Reason> faults = new TreeMap<>();
       try {
-        form.done();
-      } catch (BadInput bad) {
+        form.validate();
+      } catch (InvalidRequestException bad) {
         bad.reasons().forEach(reason -> faults.put(reason.field().orElse(""), reason));
       }
       return faults;
     }
   }
 
-  static Stream<One> forms() {
+  static Stream<RequestSchema> forms() {
     return SENT.entrySet().stream()
         .flatMap(
             e -> {
@@ -99,15 +99,15 @@ class LimitsTest {
               SCHEMAS
                   .path(e.getKey())
                   .path("oneOf")
-                  .forEach(one -> entries.add(name(one.path("$ref").asText())));
+                  .forEach(alternative -> entries.add(name(alternative.path("$ref").asText())));
               return (entries.isEmpty() ? List.of(e.getKey()) : entries)
-                  .stream().map(schema -> new One(schema, e.getValue()));
+                  .stream().map(schema -> new RequestSchema(schema, e.getValue()));
             });
   }
 
   @ParameterizedTest
   @MethodSource("forms")
-  void of_every_text_and_every_list_of_texts(One form) {
+  void of_every_text_and_every_list_of_texts(RequestSchema form) {
     Map<String, Integer> described = new TreeMap<>();
     properties(form.schema())
         .forEach(
@@ -118,22 +118,22 @@ class LimitsTest {
                 described.put(field + "[]", schema.path("maxItems").asInt());
               }
             });
-    assertEquals(described, refused(form));
+    assertEquals(described, parserLimits(form));
   }
 
   /**
    * Returns the parser's length limit for each field, found by sending values that are all too
    * long.
    */
-  private static Map<String, Integer> refused(One form) {
+  private static Map<String, Integer> parserLimits(RequestSchema form) {
     Map<String, Integer> limits = new TreeMap<>();
-    String much = "x".repeat(Form.LONGEST + 1);
+    String much = "x".repeat(JsonRequest.MAX_NARRATIVE_LENGTH + 1);
     for (ObjectNode sent : all(form.schema(), schema -> filled(schema, much, 1))) {
-      form.faults(sent)
+      form.errors(sent)
           .forEach((field, fault) -> limit(fault).ifPresent(l -> limits.put(field, l)));
     }
     for (ObjectNode sent : all(form.schema(), schema -> filled(schema, "x", 1_000))) {
-      form.faults(sent)
+      form.errors(sent)
           .forEach((field, fault) -> limit(fault).ifPresent(l -> limits.put(field + "[]", l)));
     }
     dates(form.schema()).keySet().forEach(limits::remove);
@@ -141,20 +141,20 @@ class LimitsTest {
   }
 
   private static Optional<Integer> limit(Reason fault) {
-    Matcher said = AT_MOST.matcher(fault.remedy().orElse(""));
-    return said.find() ? Optional.of(Integer.valueOf(said.group(1))) : Optional.empty();
+    Matcher matcher = AT_MOST.matcher(fault.remedy().orElse(""));
+    return matcher.find() ? Optional.of(Integer.valueOf(matcher.group(1))) : Optional.empty();
   }
 
   @ParameterizedTest
   @MethodSource("forms")
-  void of_every_day_and_every_time(One form) {
+  void of_every_day_and_every_time(RequestSchema form) {
     Map<String, String> refused = new TreeMap<>();
     for (ObjectNode sent : all(form.schema(), schema -> filled(schema, "2151-01-01", 1))) {
-      form.faults(sent)
+      form.errors(sent)
           .forEach(
               (field, fault) -> {
                 if (fault.says().endsWith("must lie in the years 1900 to 2150.")) {
-                  boolean time = fault.remedy().orElse("").equals(JsonTimes.ASKED);
+                  boolean time = fault.remedy().orElse("").equals(JsonTimes.FORMAT_HINT);
                   refused.put(field, time ? "GivenWhen" : "GivenDay");
                 }
               });
@@ -169,23 +169,23 @@ class LimitsTest {
         "2149-12-31", "2150-12-31", "2151-01-01", "2200-01-01", "2999-12-31", "0926-01-14",
         "12026-01-14", "2026-1-14", "yesterday"
       })
-  void and_takes_the_days_that_the_code_takes(String day) {
+  void and_accepts_the_same_dates_as_the_parser(String day) {
     assertEquals(
         JsonTimes.day(day).isPresent(),
-        Description.wrongWith("GivenDay", TextNode.valueOf(day)).isEmpty());
+        OpenApiSpecFixture.validate("GivenDay", TextNode.valueOf(day)).isEmpty());
     assertEquals(
         JsonTimes.read(day).isPresent(),
-        Description.wrongWith("GivenWhen", TextNode.valueOf(day)).isEmpty());
+        OpenApiSpecFixture.validate("GivenWhen", TextNode.valueOf(day)).isEmpty());
     String time = day + "T09:15:00Z";
     assertEquals(
         JsonTimes.read(time).isPresent(),
-        Description.wrongWith("GivenWhen", TextNode.valueOf(time)).isEmpty());
-    assertFalse(Description.wrongWith("GivenDay", TextNode.valueOf(time)).isEmpty());
+        OpenApiSpecFixture.validate("GivenWhen", TextNode.valueOf(time)).isEmpty());
+    assertFalse(OpenApiSpecFixture.validate("GivenDay", TextNode.valueOf(time)).isEmpty());
   }
 
   @ParameterizedTest
   @MethodSource("forms")
-  void and_nothing_is_sent_as_it_is_answered(One form) {
+  void and_requests_do_not_reuse_response_schemas(RequestSchema form) {
     properties(form.schema())
         .forEach((field, s) -> assertFalse(s.path("$ref").asText().endsWith("/When"), field));
   }
@@ -196,7 +196,7 @@ class LimitsTest {
     return ref.substring(ref.lastIndexOf('/') + 1);
   }
 
-  private static JsonNode followed(JsonNode schema) {
+  private static JsonNode resolveRef(JsonNode schema) {
     return schema.has("$ref") ? SCHEMAS.path(name(schema.path("$ref").asText())) : schema;
   }
 
@@ -217,7 +217,7 @@ class LimitsTest {
   /** Returns the schema if it is free text rather than a code, date or time. */
   private static Optional<JsonNode> text(JsonNode schema) {
     boolean date = name(schema.path("$ref").asText()).startsWith("Given");
-    return Optional.of(followed(schema))
+    return Optional.of(resolveRef(schema))
         .filter(s -> s.path("type").asText().equals("string") && !s.has("enum") && !date);
   }
 
@@ -233,14 +233,14 @@ class LimitsTest {
   }
 
   private static void collect(String path, JsonNode schema, Map<String, JsonNode> all) {
-    schema.path("allOf").forEach(part -> collect(path, followed(part), all));
+    schema.path("allOf").forEach(part -> collect(path, resolveRef(part), all));
     schema
         .path("properties")
         .properties()
         .forEach(
             e -> {
               all.put(path + e.getKey(), e.getValue());
-              JsonNode items = followed(e.getValue().path("items"));
+              JsonNode items = resolveRef(e.getValue().path("items"));
               if (items.has("properties")) {
                 collect(path + e.getKey() + "[0].", items, all);
               }
@@ -256,7 +256,7 @@ class LimitsTest {
     properties(schema)
         .forEach(
             (field, s) ->
-                followed(s)
+                resolveRef(s)
                     .path("enum")
                     .forEach(
                         code -> {
@@ -275,7 +275,7 @@ class LimitsTest {
             (field, s) -> {
               String own = field.startsWith(path) ? field.substring(path.length()) : "[";
               if (!own.contains("[")) {
-                boolean forms = followed(s.path("items")).has("properties");
+                boolean forms = resolveRef(s.path("items")).has("properties");
                 sent.set(
                     own,
                     forms
@@ -287,11 +287,11 @@ class LimitsTest {
   }
 
   private static JsonNode filled(JsonNode schema, String text, int times) {
-    JsonNode its = followed(schema);
-    if (its.has("enum")) {
-      return its.path("enum").get(0);
+    JsonNode resolved = resolveRef(schema);
+    if (resolved.has("enum")) {
+      return resolved.path("enum").get(0);
     }
-    return switch (its.path("type").asText()) {
+    return switch (resolved.path("type").asText()) {
       case "string" -> TextNode.valueOf(text);
       case "integer" -> MAKE.numberNode(1);
       case "array" -> {

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.api.json.LaterCodes;
+import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.api.problem.ProblemType;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -48,11 +48,11 @@ class OpenApiTest {
   }
 
   @Test
-  void names_the_date_of_the_newest_code_as_its_own() {
+  void has_the_date_of_the_newest_code_as_its_version() {
     String says = document().getInfo().getDescription();
-    String date = LaterCodes.TODAY.dates().last().toString();
+    String date = ApiVersionFallbacks.TODAY.dates().last().toString();
     assertTrue(says.contains("This is the description of " + date), says);
-    assertTrue(says.contains(LaterCodes.HEADER + ": " + date), says);
+    assertTrue(says.contains(ApiVersionFallbacks.HEADER + ": " + date), says);
   }
 
   @Test
@@ -77,7 +77,7 @@ class OpenApiTest {
   }
 
   @Test
-  void says_for_every_kind_of_problem_where_it_can_be_met() {
+  void documents_where_each_kind_of_problem_can_occur() {
     Set<String> described =
         operations()
             .flatMap(o -> o.getResponses().keySet().stream())
@@ -116,8 +116,8 @@ class OpenApiTest {
     return Stream.of(item.getParameters(), operation.getParameters())
         .filter(java.util.Objects::nonNull)
         .flatMap(List::stream)
-        .filter(p -> "query".equals(p.getIn()))
-        .map(p -> p.getName())
+        .filter(parameter -> "query".equals(parameter.getIn()))
+        .map(parameter -> parameter.getName())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -11,93 +11,93 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.api.actions.ActionBody;
-import org.candour.api.actions.ActionsBody;
-import org.candour.api.calendar.ClosuresBody;
-import org.candour.api.calendar.ForetoldBody;
-import org.candour.api.callbacks.CallbacksBody;
-import org.candour.api.cases.AccessBody;
-import org.candour.api.cases.AccessForms;
+import org.candour.api.actions.ActionResponse;
+import org.candour.api.actions.ActionsResponse;
+import org.candour.api.calendar.ClosureImpactResponse;
+import org.candour.api.calendar.ClosuresResponse;
+import org.candour.api.callbacks.WebhooksResponse;
+import org.candour.api.cases.AccessCommandParser;
+import org.candour.api.cases.AccessLogResponse;
 import org.candour.api.cases.AccessRequestsResource;
-import org.candour.api.cases.AccessResource;
-import org.candour.api.cases.AskBody;
-import org.candour.api.cases.CaseBody;
-import org.candour.api.cases.CaseForms;
-import org.candour.api.cases.CaseParts;
-import org.candour.api.cases.CaseRows;
-import org.candour.api.cases.FactBody;
-import org.candour.api.cases.FoundCases;
+import org.candour.api.cases.CaseAccessResource;
+import org.candour.api.cases.CaseAccessResponse;
+import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.cases.CaseListResponse;
+import org.candour.api.cases.CasePartsResponse;
+import org.candour.api.cases.CaseResponse;
+import org.candour.api.cases.CaseSearchResponse;
+import org.candour.api.cases.FactResponse;
 import org.candour.api.cases.JournalResource;
-import org.candour.api.cases.OfferBody;
-import org.candour.api.cases.PaperBody;
-import org.candour.api.cases.ReadingsBody;
-import org.candour.api.cases.ReferralFormsBody;
-import org.candour.api.cases.ReviewBody;
-import org.candour.api.cases.StepBody;
-import org.candour.api.cases.WorkBody;
-import org.candour.api.files.FileBody;
-import org.candour.api.files.FilesBody;
+import org.candour.api.cases.OfferResponse;
+import org.candour.api.cases.PaperResponse;
+import org.candour.api.cases.QuestionResponse;
+import org.candour.api.cases.ReferralFormsResponse;
+import org.candour.api.cases.ReviewResponse;
+import org.candour.api.cases.StepResponse;
+import org.candour.api.cases.WorkListResponse;
+import org.candour.api.files.AttachmentListResponse;
+import org.candour.api.files.AttachmentResponse;
 import org.candour.api.frameworks.CallerResource;
+import org.candour.api.frameworks.FrameworkCheckResource;
 import org.candour.api.frameworks.FrameworksResource;
 import org.candour.api.frameworks.PartnershipsResource;
-import org.candour.api.frameworks.PolicyBody;
-import org.candour.api.frameworks.TrialResource;
-import org.candour.api.json.Codes;
-import org.candour.api.meetings.AgendaItemBody;
-import org.candour.api.meetings.AttendeeBody;
-import org.candour.api.meetings.BodyBody;
+import org.candour.api.frameworks.PolicyResponse;
+import org.candour.api.json.WireCodes;
+import org.candour.api.meetings.AgendaItemResponse;
+import org.candour.api.meetings.AttendeeResponse;
+import org.candour.api.meetings.BodyResponse;
 import org.candour.api.meetings.DutiesResource;
-import org.candour.api.meetings.MeetingBody;
+import org.candour.api.meetings.MeetingResponse;
 import org.candour.api.meetings.MeetingsResource;
-import org.candour.api.meetings.QuorumBody;
-import org.candour.api.meetings.RecurringBody;
-import org.candour.api.meetings.StandingDutyBody;
-import org.candour.api.minutes.MinutesBody;
-import org.candour.api.minutes.MinutesForms;
-import org.candour.api.notes.OwnNotesBody;
-import org.candour.api.notes.OwnTasksBody;
-import org.candour.api.packs.PackBody;
-import org.candour.api.packs.PacksBody;
+import org.candour.api.meetings.QuorumResponse;
+import org.candour.api.meetings.RecurringObligationResponse;
+import org.candour.api.meetings.StandingDutyResponse;
+import org.candour.api.minutes.MinutesCommandParser;
+import org.candour.api.minutes.MinutesResponse;
+import org.candour.api.notes.PrivateNotesResponse;
+import org.candour.api.notes.PrivateTasksResponse;
+import org.candour.api.packs.PackResponse;
+import org.candour.api.packs.PacksResponse;
 import org.candour.api.people.JoinResource;
-import org.candour.api.people.MailBody;
-import org.candour.api.people.PeopleBody;
-import org.candour.api.people.PeopleForms;
+import org.candour.api.people.MailResponse;
+import org.candour.api.people.PeopleCommandParser;
 import org.candour.api.people.PeopleResource;
-import org.candour.api.policy.DraftBody;
+import org.candour.api.people.PeopleResponse;
+import org.candour.api.policy.DraftResponse;
 import org.candour.api.policy.DraftsResource;
 import org.candour.api.policy.PolicyUpdateResource;
+import org.candour.api.policy.PolicyVersionResponse;
 import org.candour.api.policy.TemplatesResource;
-import org.candour.api.policy.VersionBody;
 import org.candour.api.policy.VersionsResource;
 import org.candour.api.problem.Problem;
-import org.candour.api.problem.ReasonBody;
-import org.candour.api.problem.RuleBody;
-import org.candour.api.record.HeadsResource;
-import org.candour.api.record.KeysResource;
-import org.candour.api.retention.RetentionBody;
+import org.candour.api.problem.ReasonResponse;
+import org.candour.api.problem.RuleResponse;
+import org.candour.api.record.SigningKeysResource;
+import org.candour.api.record.TreeHeadsResource;
+import org.candour.api.retention.RetentionResponse;
 import org.candour.api.retention.StoredDataResponse;
-import org.candour.api.returns.AgencyMailsBody;
-import org.candour.api.returns.ReturnBody;
-import org.candour.api.returns.ReturnForms;
-import org.candour.api.scrutiny.ReviewsBody;
-import org.candour.api.scrutiny.SampleBody;
-import org.candour.api.scrutiny.ScrutinyBody;
+import org.candour.api.returns.AgencyMailsResponse;
+import org.candour.api.returns.ReturnCommandParser;
+import org.candour.api.returns.ReturnResponse;
+import org.candour.api.scrutiny.PartnershipComparisonResponse;
+import org.candour.api.scrutiny.ReviewStatisticsResponse;
+import org.candour.api.scrutiny.SampleResponse;
 import org.candour.api.subjectaccess.PersonSearchResponse;
 import org.candour.api.subjectaccess.SubjectAccessResource;
-import org.candour.api.view.ChainCheck;
-import org.candour.api.view.DueBody;
-import org.candour.api.view.EntryBody;
-import org.candour.api.view.FindingBody;
-import org.candour.api.view.MeetingRowBody;
-import org.candour.api.view.ReckoningBody;
+import org.candour.api.view.DeadlineCalculationResponse;
+import org.candour.api.view.DueResponse;
+import org.candour.api.view.FindingResponse;
+import org.candour.api.view.HashChainCheckResponse;
+import org.candour.api.view.JournalEntryResponse;
+import org.candour.api.view.MeetingRowResponse;
 import org.candour.body.AgendaItem;
 import org.candour.body.AttendanceClass;
-import org.candour.body.Mode;
-import org.candour.body.frequency.Expected;
+import org.candour.body.MeetingMode;
+import org.candour.body.frequency.ExpectedOccurrence;
 import org.candour.casework.files.FileView;
-import org.candour.casework.meetings.AttendedRow;
+import org.candour.casework.meetings.MemberAttendanceRow;
 import org.candour.casework.minutes.MinutesView;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.request.PolicyTextService;
 import org.candour.casework.search.SearchResults;
 import org.candour.casework.store.ReadKind;
 import org.candour.casework.store.policy.ChangedSentence;
@@ -107,16 +107,16 @@ import org.candour.criteria.Answer;
 import org.candour.engine.closure.Closure;
 import org.candour.engine.closure.MovedDate;
 import org.candour.engine.people.Vacancy;
-import org.candour.engine.progress.Due;
 import org.candour.engine.progress.Offer;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
 import org.candour.form.FieldKind;
-import org.candour.journal.Basis;
 import org.candour.journal.ChangeKind;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.AppointmentEnded;
-import org.candour.journal.Mark;
-import org.candour.pathway.CriteriaTest;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.pathway.WeightedCriterion;
 import org.candour.quorum.QuorumVerdict;
 import org.candour.quorum.vote.Ballot;
 import org.candour.rule.Enforcement;
@@ -128,35 +128,35 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The OpenAPI schemas match the responses")
 class SchemaTest {
-  private static final JsonNode SCHEMAS = Description.read().at("/components/schemas");
+  private static final JsonNode SCHEMAS = OpenApiSpecFixture.read().at("/components/schemas");
 
   private static final Map<String, Class<? extends Record>> ANSWERS =
       Map.ofEntries(
           Map.entry("Partnerships", PartnershipsResource.Partnerships.class),
           Map.entry("Partnership", PartnershipsResource.Partnership.class),
-          Map.entry("Desk", CallerResource.CallerBody.class),
+          Map.entry("Desk", CallerResource.CallerResponse.class),
           Map.entry("FrameworkVersions", FrameworksResource.Versions.class),
           Map.entry("FrameworkVersion", FrameworksResource.Version.class),
           Map.entry("Framework", FrameworksResource.Published.class),
-          Map.entry("Trial", TrialResource.Trial.class),
-          Map.entry("Defect", TrialResource.DefectBody.class),
-          Map.entry("ExampleResult", TrialResource.ExampleBody.class),
-          Map.entry("Policy", PolicyBody.class),
-          Map.entry("PolicyGlossary", PolicyBody.GlossaryBody.class),
-          Map.entry("PolicyTerm", PolicyBody.TermBody.class),
-          Map.entry("PolicyChapter", PolicyBody.ChapterBody.class),
-          Map.entry("PolicyClause", PolicyBody.ClauseBody.class),
-          Map.entry("PolicyStatement", PolicyBody.StatementBody.class),
-          Map.entry("Saying", PolicyBody.SayingBody.class),
+          Map.entry("Trial", FrameworkCheckResource.Trial.class),
+          Map.entry("Defect", FrameworkCheckResource.DefectResponse.class),
+          Map.entry("ExampleResult", FrameworkCheckResource.ExampleResponse.class),
+          Map.entry("Policy", PolicyResponse.class),
+          Map.entry("PolicyGlossary", PolicyResponse.GlossaryResponse.class),
+          Map.entry("PolicyTerm", PolicyResponse.TermResponse.class),
+          Map.entry("PolicyChapter", PolicyResponse.ChapterResponse.class),
+          Map.entry("PolicyClause", PolicyResponse.ClauseResponse.class),
+          Map.entry("PolicyStatement", PolicyResponse.StatementResponse.class),
+          Map.entry("Saying", PolicyResponse.SayingResponse.class),
           Map.entry("Drafts", DraftsResource.DraftList.class),
-          Map.entry("DraftLine", DraftBody.DraftLine.class),
-          Map.entry("Draft", DraftBody.class),
-          Map.entry("DraftSave", DraftBody.SaveBody.class),
+          Map.entry("DraftLine", DraftResponse.DraftLine.class),
+          Map.entry("Draft", DraftResponse.class),
+          Map.entry("DraftSave", DraftResponse.SaveResponse.class),
           Map.entry("ChangedSentence", ChangedSentence.class),
-          Map.entry("DraftClash", PolicyTexts.Clash.class),
-          Map.entry("PolicyVersion", VersionBody.class),
-          Map.entry("UndoneBy", VersionBody.Undone.class),
-          Map.entry("KeptChanges", VersionBody.KeptChanges.class),
+          Map.entry("DraftClash", PolicyTextService.MergeConflict.class),
+          Map.entry("PolicyVersion", PolicyVersionResponse.class),
+          Map.entry("UndoneBy", PolicyVersionResponse.Undone.class),
+          Map.entry("KeptChanges", PolicyVersionResponse.KeptChanges.class),
           Map.entry("VersionsCompared", VersionsResource.Compared.class),
           Map.entry("PolicyUpdate", PolicyUpdateResource.UpdateResponse.class),
           Map.entry("PolicyUpdateOffer", PolicyUpdateResource.OfferResponse.class),
@@ -164,165 +164,165 @@ class SchemaTest {
           Map.entry("PolicyTemplates", TemplatesResource.Templates.class),
           Map.entry("PolicyTemplate", TemplatesResource.Template.class),
           Map.entry("TemplateCompared", TemplatesResource.TemplateCompared.class),
-          Map.entry("ShownNumber", ScrutinyBody.Shown.class),
-          Map.entry("ScrutinyFigures", ScrutinyBody.class),
-          Map.entry("ScrutinyRow", ScrutinyBody.Row.class),
-          Map.entry("ScrutinyDays", ScrutinyBody.Days.class),
-          Map.entry("ScrutinyReviews", ReviewsBody.class),
-          Map.entry("ScrutinyReview", ReviewsBody.Review.class),
-          Map.entry("Samples", SampleBody.All.class),
-          Map.entry("SampleRow", SampleBody.Row.class),
-          Map.entry("Sample", SampleBody.class),
-          Map.entry("SampleCase", SampleBody.Case.class),
-          Map.entry("SampleAgain", SampleBody.Again.class),
-          Map.entry("Colleague", ReturnBody.ColleagueBody.class),
-          Map.entry("ManagersWord", ReturnBody.WordBody.class),
-          Map.entry("Work", WorkBody.class),
-          Map.entry("WorkCounts", WorkBody.Counts.class),
-          Map.entry("WorkRow", WorkBody.Row.class),
-          Map.entry("MeetingRow", MeetingRowBody.class),
-          Map.entry("Cases", CaseRows.class),
-          Map.entry("CaseRow", CaseRows.Row.class),
-          Map.entry("FoundCases", FoundCases.class),
-          Map.entry("FoundCase", FoundCases.Row.class),
+          Map.entry("ShownNumber", PartnershipComparisonResponse.Shown.class),
+          Map.entry("ScrutinyFigures", PartnershipComparisonResponse.class),
+          Map.entry("ScrutinyRow", PartnershipComparisonResponse.Row.class),
+          Map.entry("ScrutinyDays", PartnershipComparisonResponse.Days.class),
+          Map.entry("ScrutinyReviews", ReviewStatisticsResponse.class),
+          Map.entry("ScrutinyReview", ReviewStatisticsResponse.Review.class),
+          Map.entry("Samples", SampleResponse.All.class),
+          Map.entry("SampleRow", SampleResponse.Row.class),
+          Map.entry("Sample", SampleResponse.class),
+          Map.entry("SampleCase", SampleResponse.Case.class),
+          Map.entry("SampleAgain", SampleResponse.Again.class),
+          Map.entry("Colleague", ReturnResponse.ColleagueResponse.class),
+          Map.entry("ManagersWord", ReturnResponse.ApprovalRequestResponse.class),
+          Map.entry("Work", WorkListResponse.class),
+          Map.entry("WorkCounts", WorkListResponse.Counts.class),
+          Map.entry("WorkRow", WorkListResponse.Row.class),
+          Map.entry("MeetingRow", MeetingRowResponse.class),
+          Map.entry("Cases", CaseListResponse.class),
+          Map.entry("CaseRow", CaseListResponse.Row.class),
+          Map.entry("FoundCases", CaseSearchResponse.class),
+          Map.entry("FoundCase", CaseSearchResponse.Row.class),
           Map.entry("FoundMeeting", SearchResults.MeetingMatch.class),
-          Map.entry("SearchPaging", FoundCases.Paging.class),
+          Map.entry("SearchPaging", CaseSearchResponse.Paging.class),
           Map.entry("PersonSearchResults", PersonSearchResponse.class),
           Map.entry("PersonSearchResult", PersonSearchResponse.Result.class),
           Map.entry("SearchExcerpt", SubjectAccessResults.Excerpt.class),
           Map.entry("BundlePreview", SubjectAccessResource.PreviewResponse.class),
           Map.entry("BundleFile", BundlePreview.FileLine.class),
-          Map.entry("CaseFile", CaseBody.class),
-          Map.entry("CaseParts", CaseParts.class),
-          Map.entry("ReviewParts", CaseParts.OfReview.class),
-          Map.entry("CaseItselfParts", CaseParts.OfItself.class),
-          Map.entry("Fact", FactBody.class),
-          Map.entry("Review", ReviewBody.class),
-          Map.entry("ReviewType", ReviewBody.TypeBody.class),
-          Map.entry("Test", ReviewBody.TestBody.class),
-          Map.entry("Finding", FindingBody.class),
-          Map.entry("Step", StepBody.class),
-          Map.entry("StepOutcome", StepBody.OutcomeBody.class),
-          Map.entry("Owes", DueBody.Owes.class),
-          Map.entry("Due", DueBody.class),
-          Map.entry("Reckoning", ReckoningBody.class),
-          Map.entry("SkippedDay", ReckoningBody.Skipped.class),
-          Map.entry("CalendarVersion", ReckoningBody.Calendar.class),
-          Map.entry("Offer", OfferBody.class),
-          Map.entry("OfferChoice", OfferBody.ChoiceBody.class),
-          Map.entry("Ask", AskBody.class),
-          Map.entry("AskPart", AskBody.PartBody.class),
-          Map.entry("CasePaper", CaseBody.CasePaper.class),
-          Map.entry("Paper", PaperBody.class),
-          Map.entry("PaperAnswers", PaperBody.Answers.class),
-          Map.entry("PaperAnswer", PaperBody.Answer.class),
-          Map.entry("PaperEntry", PaperBody.EntryOf.class),
-          Map.entry("CaseDeclaration", CaseBody.DeclarationBody.class),
-          Map.entry("WaitingRequest", WorkBody.Request.class),
+          Map.entry("CaseFile", CaseResponse.class),
+          Map.entry("CaseParts", CasePartsResponse.class),
+          Map.entry("ReviewParts", CasePartsResponse.OfReview.class),
+          Map.entry("CaseItselfParts", CasePartsResponse.OfItself.class),
+          Map.entry("Fact", FactResponse.class),
+          Map.entry("Review", ReviewResponse.class),
+          Map.entry("ReviewType", ReviewResponse.TypeResponse.class),
+          Map.entry("Test", ReviewResponse.TestResponse.class),
+          Map.entry("Finding", FindingResponse.class),
+          Map.entry("Step", StepResponse.class),
+          Map.entry("StepOutcome", StepResponse.OutcomeResponse.class),
+          Map.entry("Owes", DueResponse.Owes.class),
+          Map.entry("Due", DueResponse.class),
+          Map.entry("Reckoning", DeadlineCalculationResponse.class),
+          Map.entry("SkippedDay", DeadlineCalculationResponse.Skipped.class),
+          Map.entry("CalendarVersion", DeadlineCalculationResponse.Calendar.class),
+          Map.entry("Offer", OfferResponse.class),
+          Map.entry("OfferChoice", OfferResponse.ChoiceResponse.class),
+          Map.entry("Ask", QuestionResponse.class),
+          Map.entry("AskPart", QuestionResponse.PartResponse.class),
+          Map.entry("CasePaper", CaseResponse.CasePaper.class),
+          Map.entry("Paper", PaperResponse.class),
+          Map.entry("PaperAnswers", PaperResponse.Answers.class),
+          Map.entry("PaperAnswer", PaperResponse.Answer.class),
+          Map.entry("PaperEntry", PaperResponse.EntryOf.class),
+          Map.entry("CaseDeclaration", CaseResponse.DeclarationResponse.class),
+          Map.entry("WaitingRequest", WorkListResponse.Request.class),
           Map.entry("AccessAsked", AccessRequestsResource.Asked.class),
-          Map.entry("AccessSaid", AccessResource.Said.class),
-          Map.entry("Access", AccessBody.class),
-          Map.entry("AccessReader", AccessBody.Reader.class),
-          Map.entry("AccessWaiting", AccessBody.Request.class),
-          Map.entry("AccessExcluded", AccessBody.Excluded.class),
-          Map.entry("FindingToSee", CaseBody.FindingToSee.class),
-          Map.entry("MeetingLink", CaseBody.MeetingLink.class),
+          Map.entry("AccessSaid", CaseAccessResource.AccessRecorded.class),
+          Map.entry("Access", CaseAccessResponse.class),
+          Map.entry("AccessReader", CaseAccessResponse.Reader.class),
+          Map.entry("AccessWaiting", CaseAccessResponse.Request.class),
+          Map.entry("AccessExcluded", CaseAccessResponse.Excluded.class),
+          Map.entry("FindingToSee", CaseResponse.FindingToSee.class),
+          Map.entry("MeetingLink", CaseResponse.MeetingLink.class),
           Map.entry("Journal", JournalResource.Journal.class),
-          Map.entry("Actions", ActionsBody.class),
-          Map.entry("Action", ActionBody.class),
-          Map.entry("ActionSaid", ActionBody.SaidBody.class),
-          Map.entry("OwnNotes", OwnNotesBody.class),
-          Map.entry("OwnNote", OwnNotesBody.NoteBody.class),
-          Map.entry("OwnTasks", OwnTasksBody.class),
-          Map.entry("OwnTask", OwnTasksBody.TaskBody.class),
-          Map.entry("AgencyReturn", ReturnBody.class),
-          Map.entry("SavedAnswer", ReturnBody.SavedBody.class),
-          Map.entry("SentReturn", ReturnBody.SentBody.class),
-          Map.entry("Files", FilesBody.class),
-          Map.entry("AttachedFile", FileBody.class),
-          Map.entry("AgencyMails", AgencyMailsBody.class),
-          Map.entry("AgencyMail", AgencyMailsBody.LastMail.class),
-          Map.entry("Packs", PacksBody.class),
-          Map.entry("PackLine", PacksBody.PackLineBody.class),
-          Map.entry("Pack", PackBody.class),
-          Map.entry("PackFile", PackBody.PackFileBody.class),
-          Map.entry("PackPart", PackBody.PackPartBody.class),
-          Map.entry("Passage", PackBody.PassageBody.class),
-          Map.entry("Readings", ReadingsBody.class),
-          Map.entry("ReadingRow", ReadingsBody.Row.class),
-          Map.entry("ChainCheck", ChainCheck.class),
-          Map.entry("SignedHeads", HeadsResource.Heads.class),
-          Map.entry("SignedHead", HeadsResource.Head.class),
-          Map.entry("SigningKeys", KeysResource.Keys.class),
-          Map.entry("SigningKey", KeysResource.Key.class),
-          Map.entry("Entry", EntryBody.class),
-          Map.entry("EntryBy", EntryBody.By.class),
-          Map.entry("Mark", EntryBody.MarkBody.class),
-          Map.entry("CaseItself", CaseBody.ItselfBody.class),
+          Map.entry("Actions", ActionsResponse.class),
+          Map.entry("Action", ActionResponse.class),
+          Map.entry("ActionSaid", ActionResponse.ActionUpdateResponse.class),
+          Map.entry("OwnNotes", PrivateNotesResponse.class),
+          Map.entry("OwnNote", PrivateNotesResponse.NoteResponse.class),
+          Map.entry("OwnTasks", PrivateTasksResponse.class),
+          Map.entry("OwnTask", PrivateTasksResponse.TaskResponse.class),
+          Map.entry("AgencyReturn", ReturnResponse.class),
+          Map.entry("SavedAnswer", ReturnResponse.SavedResponse.class),
+          Map.entry("SentReturn", ReturnResponse.SentResponse.class),
+          Map.entry("Files", AttachmentListResponse.class),
+          Map.entry("AttachedFile", AttachmentResponse.class),
+          Map.entry("AgencyMails", AgencyMailsResponse.class),
+          Map.entry("AgencyMail", AgencyMailsResponse.LastMail.class),
+          Map.entry("Packs", PacksResponse.class),
+          Map.entry("PackLine", PacksResponse.PackLineResponse.class),
+          Map.entry("Pack", PackResponse.class),
+          Map.entry("PackFile", PackResponse.PackFileResponse.class),
+          Map.entry("PackPart", PackResponse.PackPartResponse.class),
+          Map.entry("Passage", PackResponse.PassageResponse.class),
+          Map.entry("Readings", AccessLogResponse.class),
+          Map.entry("ReadingRow", AccessLogResponse.Row.class),
+          Map.entry("ChainCheck", HashChainCheckResponse.class),
+          Map.entry("SignedHeads", TreeHeadsResource.Heads.class),
+          Map.entry("SignedHead", TreeHeadsResource.Head.class),
+          Map.entry("SigningKeys", SigningKeysResource.Keys.class),
+          Map.entry("SigningKey", SigningKeysResource.Key.class),
+          Map.entry("Entry", JournalEntryResponse.class),
+          Map.entry("EntryBy", JournalEntryResponse.By.class),
+          Map.entry("Mark", JournalEntryResponse.MarkResponse.class),
+          Map.entry("CaseItself", CaseResponse.ItselfResponse.class),
           Map.entry("Bodies", MeetingsResource.Bodies.class),
           Map.entry("BodyRow", MeetingsResource.BodyRow.class),
-          Map.entry("Body", BodyBody.class),
-          Map.entry("Recurring", RecurringBody.class),
+          Map.entry("Body", BodyResponse.class),
+          Map.entry("Recurring", RecurringObligationResponse.class),
           Map.entry("Duties", DutiesResource.Duties.class),
-          Map.entry("StandingDuty", StandingDutyBody.class),
-          Map.entry("DutyDone", StandingDutyBody.DoneBody.class),
-          Map.entry("AgendaItem", AgendaItemBody.class),
+          Map.entry("StandingDuty", StandingDutyResponse.class),
+          Map.entry("DutyDone", StandingDutyResponse.DoneResponse.class),
+          Map.entry("AgendaItem", AgendaItemResponse.class),
           Map.entry("Meetings", MeetingsResource.Meetings.class),
-          Map.entry("Meeting", MeetingBody.class),
+          Map.entry("Meeting", MeetingResponse.class),
           Map.entry("Attendance", MeetingsResource.Attendance.class),
-          Map.entry("AttendedRow", AttendedRow.class),
-          Map.entry("Expected", MeetingBody.ExpectedBody.class),
-          Map.entry("Minutes", MinutesBody.class),
-          Map.entry("MinutesSending", MinutesBody.SendingBody.class),
-          Map.entry("MinutesConfirmer", MinutesBody.ConfirmerBody.class),
-          Map.entry("MinutesPart", MinutesBody.MinutesPartBody.class),
-          Map.entry("WaitingMinutes", MinutesBody.WaitingMinutes.class),
-          Map.entry("WaitingMinutesRow", MinutesBody.WaitingRow.class),
-          Map.entry("Attendee", AttendeeBody.class),
-          Map.entry("MeetingItem", MeetingBody.ItemBody.class),
-          Map.entry("Quorum", QuorumBody.class),
-          Map.entry("QuorumNeed", QuorumBody.NeedBody.class),
-          Map.entry("NotCounted", QuorumBody.NotCountedBody.class),
-          Map.entry("Seat", MeetingBody.SeatBody.class),
-          Map.entry("Candidate", MeetingBody.CandidateBody.class),
-          Map.entry("People", PeopleBody.class),
-          Map.entry("Person", PeopleBody.PersonBody.class),
-          Map.entry("HandedLink", PeopleBody.Handed.class),
+          Map.entry("AttendedRow", MemberAttendanceRow.class),
+          Map.entry("Expected", MeetingResponse.ExpectedResponse.class),
+          Map.entry("Minutes", MinutesResponse.class),
+          Map.entry("MinutesSending", MinutesResponse.SendingResponse.class),
+          Map.entry("MinutesConfirmer", MinutesResponse.ConfirmerResponse.class),
+          Map.entry("MinutesPart", MinutesResponse.MinutesPartResponse.class),
+          Map.entry("WaitingMinutes", MinutesResponse.WaitingMinutes.class),
+          Map.entry("WaitingMinutesRow", MinutesResponse.WaitingRow.class),
+          Map.entry("Attendee", AttendeeResponse.class),
+          Map.entry("MeetingItem", MeetingResponse.ItemResponse.class),
+          Map.entry("Quorum", QuorumResponse.class),
+          Map.entry("QuorumNeed", QuorumResponse.NeedResponse.class),
+          Map.entry("NotCounted", QuorumResponse.NotCountedResponse.class),
+          Map.entry("Seat", MeetingResponse.SeatResponse.class),
+          Map.entry("Candidate", MeetingResponse.CandidateResponse.class),
+          Map.entry("People", PeopleResponse.class),
+          Map.entry("Person", PeopleResponse.PersonResponse.class),
+          Map.entry("HandedLink", PeopleResponse.InvitationLinkResponse.class),
           Map.entry("JoinedPartnership", JoinResource.Joined.class),
-          Map.entry("PersonCover", PeopleBody.Cover.class),
-          Map.entry("PersonInvitation", PeopleBody.Invitation.class),
-          Map.entry("AccessNamed", AccessBody.Named.class),
-          Map.entry("Appointment", PeopleBody.AppointmentBody.class),
-          Map.entry("Vacancy", PeopleBody.VacancyBody.class),
-          Map.entry("UnheldPost", PeopleBody.UnheldBody.class),
-          Map.entry("Retention", RetentionBody.class),
+          Map.entry("PersonCover", PeopleResponse.Cover.class),
+          Map.entry("PersonInvitation", PeopleResponse.Invitation.class),
+          Map.entry("AccessNamed", CaseAccessResponse.Named.class),
+          Map.entry("Appointment", PeopleResponse.AppointmentResponse.class),
+          Map.entry("Vacancy", PeopleResponse.VacancyResponse.class),
+          Map.entry("UnheldPost", PeopleResponse.UnheldResponse.class),
+          Map.entry("Retention", RetentionResponse.class),
           Map.entry("StoredData", StoredDataResponse.class),
           Map.entry("StoredItem", StoredDataResponse.ItemResponse.class),
           Map.entry("ErasureImpact", StoredDataResponse.ImpactResponse.class),
           Map.entry("DraftCounts", StoredDataResponse.DraftCounts.class),
-          Map.entry("RetentionList", RetentionBody.ListBody.class),
-          Map.entry("KeptRecord", RetentionBody.KeptBody.class),
-          Map.entry("Callbacks", CallbacksBody.class),
-          Map.entry("Callback", CallbacksBody.CallbackBody.class),
-          Map.entry("NotTold", CallbacksBody.NotToldBody.class),
-          Map.entry("CallbackSecret", CallbacksBody.MadeBody.class),
-          Map.entry("ReferralForms", ReferralFormsBody.class),
-          Map.entry("ReferralForm", ReferralFormsBody.FormBody.class),
-          Map.entry("ReferralAsk", ReferralFormsBody.AskedBody.class),
-          Map.entry("TurnsOn", ReferralFormsBody.TurnsOnBody.class),
-          Map.entry("Mail", MailBody.class),
-          Map.entry("MailNotSent", MailBody.NotSent.class),
-          Map.entry("Unreached", MailBody.Unreached.class),
-          Map.entry("ClosureDays", ClosuresBody.class),
-          Map.entry("Closure", ClosuresBody.ClosureBody.class),
-          Map.entry("BankHoliday", ClosuresBody.Holiday.class),
-          Map.entry("ForetoldDates", ForetoldBody.class),
-          Map.entry("MovedDate", ForetoldBody.Moved.class),
-          Map.entry("OutOfOrder", ForetoldBody.OutOfOrderBody.class),
+          Map.entry("RetentionList", RetentionResponse.ListResponse.class),
+          Map.entry("KeptRecord", RetentionResponse.RetainedRecordResponse.class),
+          Map.entry("Callbacks", WebhooksResponse.class),
+          Map.entry("Callback", WebhooksResponse.WebhookResponse.class),
+          Map.entry("NotTold", WebhooksResponse.FailedDeliveryResponse.class),
+          Map.entry("CallbackSecret", WebhooksResponse.NewSecretResponse.class),
+          Map.entry("ReferralForms", ReferralFormsResponse.class),
+          Map.entry("ReferralForm", ReferralFormsResponse.FormResponse.class),
+          Map.entry("ReferralAsk", ReferralFormsResponse.AskedResponse.class),
+          Map.entry("TurnsOn", ReferralFormsResponse.ConditionResponse.class),
+          Map.entry("Mail", MailResponse.class),
+          Map.entry("MailNotSent", MailResponse.NotSent.class),
+          Map.entry("Unreached", MailResponse.Unreached.class),
+          Map.entry("ClosureDays", ClosuresResponse.class),
+          Map.entry("Closure", ClosuresResponse.ClosureResponse.class),
+          Map.entry("BankHoliday", ClosuresResponse.Holiday.class),
+          Map.entry("ForetoldDates", ClosureImpactResponse.class),
+          Map.entry("MovedDate", ClosureImpactResponse.Moved.class),
+          Map.entry("OutOfOrder", ClosureImpactResponse.OutOfOrderResponse.class),
           Map.entry("PeopleJournal", PeopleResource.Journal.class),
-          Map.entry("Reason", ReasonBody.class),
-          Map.entry("Rule", RuleBody.class),
-          Map.entry("Citation", RuleBody.Cites.class));
+          Map.entry("Reason", ReasonResponse.class),
+          Map.entry("Rule", RuleResponse.class),
+          Map.entry("Citation", RuleResponse.Cites.class));
 
   static Stream<String> answers() {
     return ANSWERS.keySet().stream().sorted();
@@ -330,7 +330,7 @@ class SchemaTest {
 
   @ParameterizedTest
   @MethodSource("answers")
-  void has_the_same_parts_and_the_same_may_be_absent(String schema) {
+  void has_the_same_properties_and_the_same_optional_ones(String schema) {
     RecordComponent[] parts =
         java.util.Objects.requireNonNull(ANSWERS.get(schema)).getRecordComponents();
     assertEquals(names(parts, true), properties(schema));
@@ -346,26 +346,26 @@ class SchemaTest {
   }
 
   @Test
-  void lists_every_code_that_is_answered_or_taken() {
-    assertCodes("/Entry/properties/kind", happenings());
-    assertCodes("/Entry/properties/basis", codes(Basis.class));
-    assertCodes("/Basis", codes(Basis.class));
-    assertCodes("/Mode", codes(Mode.class));
+  void lists_every_code_that_is_returned_or_accepted() {
+    assertCodes("/Entry/properties/kind", events());
+    assertCodes("/Entry/properties/basis", codes(EntryBasis.class));
+    assertCodes("/Basis", codes(EntryBasis.class));
+    assertCodes("/Mode", codes(MeetingMode.class));
     assertCodes("/AttendanceClass", codes(AttendanceClass.class));
     assertCodes("/Vote/properties/ballot", codes(Ballot.class));
-    assertCodes("/Mark/properties/kind", codes(Mark.Kind.class));
-    assertCodes("/Due/properties/state", codes(Due.State.class));
-    assertCodes("/Recurring/properties/state", codes(Expected.State.class));
+    assertCodes("/Mark/properties/kind", codes(EntryFlag.Kind.class));
+    assertCodes("/Due/properties/state", codes(StepDeadline.State.class));
+    assertCodes("/Recurring/properties/state", codes(ExpectedOccurrence.State.class));
     assertCodes("/AgendaItem/properties/publicity", codes(AgendaItem.Publicity.class));
-    assertCodes("/Step/properties/state", codes(StepStanding.State.class));
+    assertCodes("/Step/properties/state", codes(StepStatus.State.class));
     assertCodes("/Offer/properties/act", codes(Offer.Act.class));
     assertCodes("/Ask/properties/kind", codes(FieldKind.class));
     assertCodes("/AskPart/properties/kind", codes(FieldKind.class));
-    assertCodes("/Test/properties/strength", codes(CriteriaTest.Strength.class));
+    assertCodes("/Test/properties/strength", codes(WeightedCriterion.Strength.class));
     assertCodes("/Finding/properties/answer", codes(Answer.class));
-    assertCodes("/HoldingKind", codes(PeopleBody.Kind.class));
+    assertCodes("/HoldingKind", codes(PeopleResponse.Kind.class));
     assertCodes("/EndedBecause", codes(AppointmentEnded.Because.class));
-    assertCodes("/Appointment/properties/state", codes(PeopleBody.State.class));
+    assertCodes("/Appointment/properties/state", codes(PeopleResponse.State.class));
     assertCodes("/Vacancy/properties/kind", codes(Vacancy.Kind.class));
     assertCodes("/Quorum/properties/state", codes(QuorumVerdict.State.class));
     assertCodes("/Reason/properties/kind", codes(Reason.Kind.class));
@@ -375,7 +375,7 @@ class SchemaTest {
     assertCodes("/Closure/properties/state", codes(Closure.State.class));
     assertCodes("/MovedDate/properties/change", codes(MovedDate.Change.class));
     assertCodes("/Rule/properties/level", codes(Enforcement.class));
-    assertCodes("/CasePart", codes(CaseParts.Part.class));
+    assertCodes("/CasePart", codes(CasePartsResponse.Part.class));
     assertCodes("/ChangeKind", codes(ChangeKind.class));
   }
 
@@ -383,35 +383,35 @@ class SchemaTest {
   void describes_every_entry_that_a_case_takes_and_no_other() {
     Set<String> described = new TreeSet<>();
     SCHEMAS.at("/CaseEntry/discriminator/mapping").fieldNames().forEachRemaining(described::add);
-    assertEquals(CaseForms.names(), described);
+    assertEquals(CaseCommandParser.names(), described);
   }
 
   @Test
   void describes_every_entry_about_people_and_no_other() {
     Set<String> described = new TreeSet<>();
     SCHEMAS.at("/PeopleEntry/discriminator/mapping").fieldNames().forEachRemaining(described::add);
-    assertEquals(PeopleForms.names(), described);
+    assertEquals(PeopleCommandParser.names(), described);
   }
 
   @Test
-  void describes_all_that_may_be_said_about_who_opens_a_case_and_no_more() {
+  void describes_every_case_access_command_and_no_other() {
     Set<String> described = new TreeSet<>();
     SCHEMAS.at("/AccessEntry/discriminator/mapping").fieldNames().forEachRemaining(described::add);
-    assertEquals(AccessForms.names(), described);
+    assertEquals(AccessCommandParser.names(), described);
   }
 
   @Test
   void describes_all_that_an_agency_does_with_its_return_and_no_more() {
     Set<String> described = new TreeSet<>();
     SCHEMAS.at("/ReturnEntry/discriminator/mapping").fieldNames().forEachRemaining(described::add);
-    assertEquals(ReturnForms.names(), described);
+    assertEquals(ReturnCommandParser.names(), described);
   }
 
   @Test
   void describes_all_that_is_done_with_minutes_and_no_more() {
     Set<String> described = new TreeSet<>();
     SCHEMAS.at("/MinutesEntry/discriminator/mapping").fieldNames().forEachRemaining(described::add);
-    assertEquals(MinutesForms.names(), described);
+    assertEquals(MinutesCommandParser.names(), described);
   }
 
   private static void assertCodes(String at, Set<String> codes) {
@@ -421,18 +421,18 @@ class SchemaTest {
   }
 
   private static <E extends Enum<E>> Set<String> codes(Class<E> type) {
-    return new TreeSet<>(Codes.all(type).keySet());
+    return new TreeSet<>(WireCodes.all(type).keySet());
   }
 
-  private static Set<String> happenings() {
-    return Arrays.stream(Happening.class.getPermittedSubclasses())
-        .map(Codes::of)
+  private static Set<String> events() {
+    return Arrays.stream(JournalEvent.class.getPermittedSubclasses())
+        .map(WireCodes::of)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static Set<String> names(RecordComponent[] parts, boolean absentToo) {
     return Arrays.stream(parts)
-        .filter(p -> absentToo || p.getType() != Optional.class)
+        .filter(component -> absentToo || component.getType() != Optional.class)
         .map(RecordComponent::getName)
         .collect(Collectors.toCollection(TreeSet::new));
   }

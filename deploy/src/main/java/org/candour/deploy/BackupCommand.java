@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.candour.deploy.database.BackupDatabaseAccount;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.EmbeddedDatabase;
-import org.candour.deploy.database.ReadingAccount;
-import org.candour.deploy.settings.CannotStart;
+import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.FileSettings;
-import org.candour.deploy.settings.Heads;
-import org.candour.deploy.settings.Home;
-import org.candour.deploy.settings.Settings;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
+import org.candour.deploy.settings.TreeHeadSettings;
 
 /**
  * The backup and restore commands. {@code java -jar candour.jar backup DIR} writes all data to a
@@ -38,50 +38,51 @@ final class BackupCommand {
           BACKUP, "org.candour.persistence.whole.DatabaseBackup",
           RESTORE, "org.candour.persistence.whole.DatabaseRestore");
 
-  private static final int NOT_DONE = 2;
+  private static final int EXIT_FAILURE = 2;
 
-  private final Settings settings;
+  private final LauncherSettings settings;
   private final Installation installation;
   private final List<String> arguments;
-  private final boolean back;
+  private final boolean forOriginalRelease;
 
-  private BackupCommand(Settings settings, Installation installation, List<String> arguments) {
+  private BackupCommand(
+      LauncherSettings settings, Installation installation, List<String> arguments) {
     this.settings = settings;
     this.installation = installation;
-    this.back = arguments.get(arguments.size() - 1).equals(AS_IT_WAS);
-    this.arguments = back ? arguments.subList(0, arguments.size() - 1) : arguments;
+    this.forOriginalRelease = arguments.get(arguments.size() - 1).equals(AS_IT_WAS);
+    this.arguments = forOriginalRelease ? arguments.subList(0, arguments.size() - 1) : arguments;
   }
 
   /** Returns whether the first argument is {@code backup} or {@code restore}. */
-  static boolean asked(String... arguments) {
+  static boolean isRequested(String... arguments) {
     return arguments.length > 0 && WORK.containsKey(arguments[0]);
   }
 
-  static int run(List<String> arguments, Settings settings) {
+  static int run(List<String> arguments, LauncherSettings settings) {
     int most = arguments.get(0).equals(RESTORE) && arguments.contains(AS_IT_WAS) ? 4 : 3;
     if (arguments.size() < most - 1 || arguments.size() > most) {
       System.err.println(
           "Write it as: java -jar candour.jar "
               + arguments.get(0)
               + " FOLDER, and after it the folder for the keys if that is not FOLDER-keys.");
-      return NOT_DONE;
+      return EXIT_FAILURE;
     }
     try {
       return new BackupCommand(settings, Installation.ofThisJar(), arguments).run();
-    } catch (CannotStart e) {
+    } catch (StartupException e) {
       System.err.println("Nothing was done. " + e.getMessage());
     } catch (ReflectiveOperationException | IOException e) {
       System.err.println("Nothing was done, for a reason that is not known: " + e);
     }
-    return NOT_DONE;
+    return EXIT_FAILURE;
   }
 
-  private int run() throws CannotStart, ReflectiveOperationException, IOException {
+  private int run() throws StartupException, ReflectiveOperationException, IOException {
     boolean backup = arguments.get(0).equals(BACKUP);
     Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
     if (settings.find("candour.db.url").isPresent()) {
       String url = "candour.db.url";
-      return on(
+      return runAgainst(
           new DatabaseLogin(
               settings.require(url, url),
               settings.require("candour.db.owner.user", url),
@@ -89,41 +90,43 @@ final class BackupCommand {
           folder);
     }
     if (backup && !Files.isDirectory(folder)) {
-      throw new CannotStart(
+      throw new StartupException(
           "There is no home at " + folder + ". Set candour.home, or candour.db.url.");
     }
-    if (backup && Home.isRunning(folder)) {
-      try (ReadingAccount account = ReadingAccount.make(installation.database(), folder)) {
-        return on(account.login(), folder);
+    if (backup && DataDirectory.isRunning(folder)) {
+      try (BackupDatabaseAccount account =
+          BackupDatabaseAccount.create(installation.database(), folder)) {
+        return runAgainst(account.login(), folder);
       }
     }
     // no migration: a backup leaves an earlier release's schema unchanged
-    try (Home home = Home.take(folder);
+    try (DataDirectory home = DataDirectory.acquire(folder);
         EmbeddedDatabase database = EmbeddedDatabase.start(installation.database(), home)) {
-      return on(database.owner(), home.folder());
+      return runAgainst(database.owner(), home.folder());
     }
   }
 
-  private int on(DatabaseLogin reader, Path home) throws ReflectiveOperationException, IOException {
+  private int runAgainst(DatabaseLogin reader, Path home)
+      throws ReflectiveOperationException, IOException {
     String folder = arguments.get(1);
-    List<String> told =
+    List<String> commandArguments =
         new ArrayList<>(
             List.of(
                 reader.url(),
                 reader.user(),
                 reader.password(),
                 folder,
-                Heads.folder(settings, home).toString(),
+                TreeHeadSettings.folder(settings, home).toString(),
                 arguments.size() > 2 ? arguments.get(2) : folder.replaceFirst("/+$", "") + "-keys",
-                Heads.keyOf(settings, home).toString(),
-                FileSettings.keyOf(settings, home).toString()));
-    if (back) {
-      told.add(AS_IT_WAS);
+                TreeHeadSettings.keyPath(settings, home).toString(),
+                FileSettings.keyPath(settings, home).toString()));
+    if (forOriginalRelease) {
+      commandArguments.add(AS_IT_WAS);
     }
     return Integer.parseInt(
-        SchemaUpdate.onDatabase(
+        SchemaMigrationLauncher.runDatabaseTool(
             installation.libraries(),
             String.valueOf(WORK.get(arguments.get(0))),
-            told.toArray(String[]::new)));
+            commandArguments.toArray(String[]::new)));
   }
 }

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.deploy.settings.CannotStart;
-import org.candour.deploy.settings.Settings;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
 
 /**
  * The entry point of {@code java -jar candour.jar}. Starts the database, migrates the schema,
@@ -14,7 +14,7 @@ import org.candour.deploy.settings.Settings;
  * everything it started and exits with code 1.
  */
 public final class Candour {
-  private final Stopping stopping = new Stopping();
+  private final ShutdownHooks stopping = new ShutdownHooks();
 
   private Candour() {}
 
@@ -24,31 +24,32 @@ public final class Candour {
    * {@code restore} handle all data, and {@code policy} works on a policy held in files.
    */
   public static void main(String[] arguments) {
-    Misspelt.say(Settings.ofThisProcess());
-    if (arguments.length > 0 && arguments[0].equals(Verification.COMMAND)) {
+    UnknownSettingWarner.warn(LauncherSettings.ofThisProcess());
+    if (arguments.length > 0 && arguments[0].equals(VerifyCommand.COMMAND)) {
       List<String> rest = List.of(arguments).subList(1, arguments.length);
-      System.exit(Verification.run(rest, Settings.ofThisProcess()));
+      System.exit(VerifyCommand.run(rest, LauncherSettings.ofThisProcess()));
     }
-    if (Transfer.asked(arguments)) {
-      System.exit(Transfer.run(List.of(arguments), Settings.ofThisProcess()));
+    if (PartnershipTransferCommand.isRequested(arguments)) {
+      System.exit(
+          PartnershipTransferCommand.run(List.of(arguments), LauncherSettings.ofThisProcess()));
     }
-    if (BackupCommand.asked(arguments)) {
-      System.exit(BackupCommand.run(List.of(arguments), Settings.ofThisProcess()));
+    if (BackupCommand.isRequested(arguments)) {
+      System.exit(BackupCommand.run(List.of(arguments), LauncherSettings.ofThisProcess()));
     }
     if (arguments.length > 0 && arguments[0].equals(PolicyFilesCommand.COMMAND)) {
       List<String> rest = List.of(arguments).subList(1, arguments.length);
-      System.exit(PolicyFilesCommand.run(rest, Settings.ofThisProcess()));
+      System.exit(PolicyFilesCommand.run(rest, LauncherSettings.ofThisProcess()));
     }
-    Optional<String> unknown = UnknownCommand.in(List.of(arguments));
+    Optional<String> unknown = UnknownCommand.messageFor(List.of(arguments));
     if (unknown.isPresent()) {
       System.err.print(unknown.get());
-      System.exit(UnknownCommand.NOT_DONE);
+      System.exit(UnknownCommand.EXIT_FAILURE);
     }
     Candour candour = new Candour();
     Runtime.getRuntime().addShutdownHook(new Thread(candour.stopping::run, "stopping"));
     try {
-      candour.start(Settings.ofThisProcess());
-    } catch (CannotStart e) {
+      candour.start(LauncherSettings.ofThisProcess());
+    } catch (StartupException e) {
       System.err.println("Candour has not started. " + e.getMessage());
       System.exit(1);
     } catch (RuntimeException | Error e) {
@@ -57,38 +58,44 @@ public final class Candour {
     }
   }
 
-  private void start(Settings settings) throws CannotStart {
+  private void start(LauncherSettings settings) throws StartupException {
     Instant begun = Instant.now();
     // Short DNS cache, because a database's IP address can change. The JVM reads this only once, at
     // the first lookup.
     Security.setProperty("networkaddress.cache.ttl", "5");
     Installation installation = Installation.ofThisJar();
-    DailyBackup.kept(settings); // validates the setting before anything starts
-    Listening listening = Listening.by(settings);
-    Optional<Listening> metrics = Listening.ofMetrics(settings, listening);
-    metrics.ifPresent(its -> its.forTheMetrics().forEach(System::setProperty));
-    LogFormat format = LogFormat.by(settings);
+    DailyBackupJob.kept(settings); // validates the setting before anything starts
+    ListenAddress listening = ListenAddress.fromSettings(settings);
+    Optional<ListenAddress> metrics = ListenAddress.ofMetrics(settings, listening);
+    metrics.ifPresent(
+        listenAddress -> listenAddress.metricsProperties().forEach(System::setProperty));
+    LogFormat format = LogFormat.fromSettings(settings);
     Optional<String> address = settings.publicAddress();
-    StartingPage starting = stopping.later(StartingPage.at(listening));
-    Groundwork groundwork = stopping.later(Groundwork.lay(settings, installation));
-    groundwork.forTheApplication().forEach(System::setProperty);
-    IssuerKeys.by(settings)
-        .map(stopping::later)
-        .ifPresent(keys -> System.setProperty(IssuerKeys.LOCATION, keys.location()));
-    Server server =
-        stopping.later(Server.start(installation, groundwork.home(), listening, format));
+    StartupPlaceholderServer starting =
+        stopping.register(StartupPlaceholderServer.start(listening));
+    Bootstrap groundwork = stopping.register(Bootstrap.prepare(settings, installation));
+    groundwork.applicationProperties().forEach(System::setProperty);
+    JwksCachingProxy.startIfNeeded(settings)
+        .map(stopping::register)
+        .ifPresent(keys -> System.setProperty(JwksCachingProxy.LOCATION, keys.location()));
+    EmbeddedPayaraServer server =
+        stopping.register(
+            EmbeddedPayaraServer.start(installation, groundwork.home(), listening, format));
     starting.close();
     server.listen();
-    FrontPage page = new FrontPage(listening);
-    page.demand();
-    stopping.later(new DailyBackup(settings, installation, groundwork.home().folder()).begin());
-    say(page, Duration.between(begun, Instant.now()), groundwork);
+    StartupProbe page = new StartupProbe(listening);
+    page.requireUp();
+    stopping.register(
+        new DailyBackupJob(settings, installation, groundwork.home().folder()).start());
+    printReadyMessage(page, Duration.between(begun, Instant.now()), groundwork);
     address.ifPresent(known -> System.out.println("  people reach it at " + known));
-    metrics.ifPresent(its -> System.out.println("  its metrics are at " + its.at("/metrics")));
+    metrics.ifPresent(
+        listenAddress ->
+            System.out.println("  its metrics are at " + listenAddress.url("/metrics")));
   }
 
-  private static void say(FrontPage page, Duration taken, Groundwork groundwork)
-      throws CannotStart {
+  private static void printReadyMessage(StartupProbe page, Duration taken, Bootstrap groundwork)
+      throws StartupException {
     System.out.println();
     System.out.println("Candour is ready at " + page.address().resolve("/"));
     System.out.println(
@@ -96,7 +103,7 @@ public final class Candour {
             + taken.toSeconds()
             + " seconds; its data is in "
             + groundwork.home().folder());
-    String signIns = page.signIns();
+    String signIns = page.demoUsers();
     if (!signIns.isEmpty()) {
       System.out.println("  sign in at " + page.address() + " as one of these invented people:");
       signIns.lines().forEach(line -> System.out.println("    " + line));

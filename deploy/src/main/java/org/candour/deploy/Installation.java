@@ -3,7 +3,7 @@ package org.candour.deploy;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.candour.deploy.settings.CannotStart;
+import org.candour.deploy.settings.StartupException;
 
 /**
  * The layout of the installed distribution, which is treated as read-only.
@@ -13,21 +13,21 @@ import org.candour.deploy.settings.CannotStart;
 public record Installation(Path folder) {
 
   /** Returns the installation containing the running {@code candour.jar}. */
-  public static Installation ofThisJar() throws CannotStart {
+  public static Installation ofThisJar() throws StartupException {
     try {
       Path jar =
           Path.of(Installation.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       return in(jar.resolveSibling("."));
     } catch (URISyntaxException e) {
-      throw new CannotStart("Candour cannot tell which folder it was started from.", e);
+      throw new StartupException("Candour cannot tell which folder it was started from.", e);
     }
   }
 
   /** Returns the installation in a directory, failing if its libraries are missing. */
-  public static Installation in(Path folder) throws CannotStart {
+  public static Installation in(Path folder) throws StartupException {
     Installation installation = new Installation(folder.toAbsolutePath().normalize());
     if (!Files.isDirectory(installation.libraries())) {
-      throw new CannotStart(
+      throw new StartupException(
           "The application is missing from "
               + installation.folder
               + ". Keep candour.jar together with the folder lib beside it.");

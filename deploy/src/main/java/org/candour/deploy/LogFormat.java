@@ -1,12 +1,12 @@
 package org.candour.deploy;
 
-import org.candour.deploy.settings.CannotStart;
-import org.candour.deploy.settings.Settings;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
 
 /** The log format: plain text, or JSON for log processors. */
 enum LogFormat {
-  TEXT(LogLine.class),
-  JSON(LogObject.class);
+  TEXT(TextLogFormatter.class),
+  JSON(JsonLogFormatter.class);
 
   private static final String SETTING = "candour.log.format";
 
@@ -16,12 +16,12 @@ enum LogFormat {
     this.writer = writer;
   }
 
-  static LogFormat by(Settings settings) throws CannotStart {
+  static LogFormat fromSettings(LauncherSettings settings) throws StartupException {
     return switch (settings.find(SETTING).orElse("text")) {
       case "text" -> TEXT;
       case "json" -> JSON;
       default ->
-          throw new CannotStart(
+          throw new StartupException(
               SETTING
                   + " must be text or json. It is \""
                   + settings.find(SETTING).orElse("")

@@ -7,8 +7,8 @@ import java.net.URLClassLoader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.candour.deploy.settings.CannotStart;
-import org.candour.deploy.settings.Settings;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
 
 /**
  * The {@code java -jar candour.jar policy} command. Delegates to the policy tooling in the
@@ -16,12 +16,12 @@ import org.candour.deploy.settings.Settings;
  */
 final class PolicyFilesCommand {
   static final String COMMAND = "policy";
-  private static final String KNOWS = "org.candour.config.command.PolicyCommand";
-  private static final int UNDONE = 2;
+  private static final String COMMAND_CLASS = "org.candour.config.command.PolicyCommand";
+  private static final int EXIT_FAILURE = 2;
 
   private PolicyFilesCommand() {}
 
-  static int run(List<String> arguments, Settings settings) {
+  static int run(List<String> arguments, LauncherSettings settings) {
     Map<String, String> service = new HashMap<>();
     settings.find("candour.service").ifPresent(address -> service.put("address", address));
     settings.find("candour.token").ifPresent(token -> service.put("token", token));
@@ -29,16 +29,16 @@ final class PolicyFilesCommand {
     ClassLoader before = thread.getContextClassLoader();
     try (URLClassLoader loader =
         new URLClassLoader(
-            SchemaUpdate.jars(Installation.ofThisJar().libraries()),
+            SchemaMigrationLauncher.jars(Installation.ofThisJar().libraries()),
             ClassLoader.getPlatformClassLoader())) {
       thread.setContextClassLoader(
           loader); // the calendars load their parts through the context class loader
       return (int)
           loader
-              .loadClass(KNOWS)
+              .loadClass(COMMAND_CLASS)
               .getMethod("run", List.class, Map.class, PrintStream.class)
               .invoke(null, List.copyOf(arguments), service, System.out);
-    } catch (CannotStart e) {
+    } catch (StartupException e) {
       System.err.println(e.getMessage());
     } catch (InvocationTargetException e) {
       System.err.println(
@@ -50,6 +50,6 @@ final class PolicyFilesCommand {
     } finally {
       thread.setContextClassLoader(before);
     }
-    return UNDONE;
+    return EXIT_FAILURE;
   }
 }

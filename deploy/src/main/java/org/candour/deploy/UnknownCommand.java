@@ -9,11 +9,11 @@ import java.util.Set;
  * service by accident.
  */
 final class UnknownCommand {
-  static final int NOT_DONE = 2;
+  static final int EXIT_FAILURE = 2;
 
-  private static final Set<String> OF_A_POLICY =
+  private static final Set<String> POLICY_SUBCOMMANDS =
       Set.of("check", "examples", "compare", "try", "propose");
-  private static final String USE =
+  private static final String USAGE =
       """
       Behind “java -jar candour.jar” write nothing, to start the service, or one of these:
         policy             look at a policy that is kept in files
@@ -25,22 +25,26 @@ final class UnknownCommand {
   private UnknownCommand() {}
 
   /** Returns the usage or error message, or empty if the service should start. */
-  static Optional<String> in(List<String> arguments) {
+  static Optional<String> messageFor(List<String> arguments) {
     String first = arguments.isEmpty() ? "" : arguments.get(0);
     if (first.equals("--help") || first.equals("help")) {
-      return Optional.of(USE);
+      return Optional.of(USAGE);
     }
     // for compatibility, a single word such as "start", optionally with flags, starts the service
     boolean alone =
-        arguments.stream().skip(1).findFirst().map(it -> it.startsWith("-")).orElse(true);
-    if (first.startsWith("-") || (alone && !OF_A_POLICY.contains(first))) {
+        arguments.stream()
+            .skip(1)
+            .findFirst()
+            .map(argument -> argument.startsWith("-"))
+            .orElse(true);
+    if (first.startsWith("-") || (alone && !POLICY_SUBCOMMANDS.contains(first))) {
       return Optional.empty();
     }
     return Optional.of(
-        OF_A_POLICY.contains(first)
+        POLICY_SUBCOMMANDS.contains(first)
             ? "Nothing was done. Write it as: java -jar candour.jar policy "
                 + String.join(" ", arguments)
                 + "\n"
-            : "Nothing was done. There is no command “" + first + "”.\n" + USE);
+            : "Nothing was done. There is no command “" + first + "”.\n" + USAGE);
   }
 }

@@ -13,8 +13,8 @@ import java.util.Properties;
 import java.util.logging.Formatter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
-import org.candour.deploy.settings.CannotStart;
-import org.candour.deploy.settings.Settings;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -23,16 +23,16 @@ class LogFormatTest {
   private static final String NAME = "Zerubbabel";
 
   private static LogRecord failed() {
-    LogRecord said = new LogRecord(Level.SEVERE, "it failed: “{0}”\n\"so\"");
-    said.setParameters(new Object[] {7});
-    said.setLoggerName("org.example.Library");
-    said.setInstant(Instant.parse("2026-07-14T09:15:00.123456Z"));
-    said.setThrown(new IllegalStateException("could not write " + NAME, new Exception(NAME)));
-    return said;
+    LogRecord logRecord = new LogRecord(Level.SEVERE, "it failed: “{0}”\n\"so\"");
+    logRecord.setParameters(new Object[] {7});
+    logRecord.setLoggerName("org.example.Library");
+    logRecord.setInstant(Instant.parse("2026-07-14T09:15:00.123456Z"));
+    logRecord.setThrown(new IllegalStateException("could not write " + NAME, new Exception(NAME)));
+    return logRecord;
   }
 
   /** Formats the record as if on a thread that is handling a request. */
-  private static String answering(Formatter format) {
+  private static String formatInRequest(Formatter format) {
     Thread thread = Thread.currentThread();
     String before = thread.getName();
     thread.setName("request k7m2x9qr");
@@ -45,7 +45,7 @@ class LogFormatTest {
 
   @Test
   void is_a_line_with_the_request_that_it_belongs_to() {
-    String line = answering(new LogLine());
+    String line = formatInRequest(new TextLogFormatter());
     assertTrue(
         line.startsWith(
             "2026-07-14T09:15:00.123Z SEVERE [k7m2x9qr] org.example.Library: it failed"),
@@ -53,16 +53,17 @@ class LogFormatTest {
   }
 
   @Test
-  void quotes_nothing_that_a_library_was_given_by_a_request() {
-    String line = answering(new LogLine());
+  void omits_request_input_quoted_by_a_library() {
+    String line = formatInRequest(new TextLogFormatter());
     assertFalse(line.contains(NAME), line);
     assertTrue(line.contains("\njava.lang.IllegalStateException\n\tat "), line);
-    assertTrue(new LogLine().format(failed()).contains(NAME), "behind the pages it says why");
+    assertTrue(
+        new TextLogFormatter().format(failed()).contains(NAME), "behind the pages it says why");
   }
 
   @Test
-  void is_an_object_in_one_line_where_programs_read_it() throws Exception {
-    String line = answering(new LogObject());
+  void is_a_single_line_object_in_json_format() throws Exception {
+    String line = formatInRequest(new JsonLogFormatter());
     assertEquals(line.length() - 1, line.indexOf('\n'));
     JsonNode object = new ObjectMapper().readTree(line);
     assertEquals("k7m2x9qr", object.path("request").asText());
@@ -72,9 +73,11 @@ class LogFormatTest {
   }
 
   @Test
-  void is_in_no_third_format() throws CannotStart {
-    assertEquals(LogFormat.TEXT, LogFormat.by(new Settings(new Properties(), Map.of())));
-    Settings xml = new Settings(new Properties(), Map.of("CANDOUR_LOG_FORMAT", "xml"));
-    assertThrows(CannotStart.class, () -> LogFormat.by(xml));
+  void has_no_other_format() throws StartupException {
+    assertEquals(
+        LogFormat.TEXT, LogFormat.fromSettings(new LauncherSettings(new Properties(), Map.of())));
+    LauncherSettings xml =
+        new LauncherSettings(new Properties(), Map.of("CANDOUR_LOG_FORMAT", "xml"));
+    assertThrows(StartupException.class, () -> LogFormat.fromSettings(xml));
   }
 }

@@ -13,9 +13,9 @@ class UnknownCommandTest {
   @Test
   @DisplayName("starts no service and lists the available commands")
   void misspelt() {
-    String said = UnknownCommand.in(List.of("exprot", "kent", "kent.zip")).orElseThrow();
-    assertTrue(said.startsWith("Nothing was done. There is no command “exprot”."), said);
-    assertTrue(said.contains("export, import"), said);
+    String message = UnknownCommand.messageFor(List.of("exprot", "kent", "kent.zip")).orElseThrow();
+    assertTrue(message.startsWith("Nothing was done. There is no command “exprot”."), message);
+    assertTrue(message.contains("export, import"), message);
   }
 
   @Test
@@ -24,14 +24,14 @@ class UnknownCommandTest {
     assertEquals(
         Optional.of(
             "Nothing was done. Write it as: java -jar candour.jar policy check ours.yaml\n"),
-        UnknownCommand.in(List.of("check", "ours.yaml")));
+        UnknownCommand.messageFor(List.of("check", "ours.yaml")));
   }
 
   @Test
   @DisplayName("is not reported when the service is to start")
   void none() {
-    assertEquals(Optional.empty(), UnknownCommand.in(List.of()));
-    assertEquals(Optional.empty(), UnknownCommand.in(List.of("start")));
-    assertEquals(Optional.empty(), UnknownCommand.in(List.of("run", "--port", "8080")));
+    assertEquals(Optional.empty(), UnknownCommand.messageFor(List.of()));
+    assertEquals(Optional.empty(), UnknownCommand.messageFor(List.of("start")));
+    assertEquals(Optional.empty(), UnknownCommand.messageFor(List.of("run", "--port", "8080")));
   }
 }

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.EmbeddedDatabase;
 import org.candour.deploy.database.ReleasedDatabase;
-import org.candour.deploy.settings.CannotStart;
-import org.candour.deploy.settings.Home;
-import org.candour.deploy.settings.Settings;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -36,10 +36,10 @@ class UpgradeIT {
   private final Installation installation =
       Installation.in(Path.of(System.getProperty("candour.test.dist")));
 
-  UpgradeIT() throws CannotStart {}
+  UpgradeIT() throws StartupException {}
 
   @Test
-  void is_saved_before_it_is_changed_and_opens_as_it_was_elsewhere() throws Exception {
+  void is_backed_up_before_migration_and_restores_unchanged_elsewhere() throws Exception {
     Map<String, String> before =
         on(
             home,
@@ -52,7 +52,7 @@ class UpgradeIT {
 
     Path backups = home.resolve("backups");
     Files.writeString(backups, "a file where the folder would be");
-    CannotStart refused = assertThrows(CannotStart.class, this::start);
+    StartupException refused = assertThrows(StartupException.class, this::start);
     assertTrue(refused.getMessage().contains("Make room for it in " + backups.toRealPath()));
     Files.delete(backups);
     assertEquals(before, on(home, UpgradeIT::contents), "nothing was changed");
@@ -69,15 +69,15 @@ class UpgradeIT {
     assertEquals(before, on(other, UpgradeIT::contents));
   }
 
-  private void start() throws CannotStart {
+  private void start() throws StartupException {
     Properties properties = new Properties();
     properties.setProperty("candour.home", home.toString());
-    Groundwork.lay(new Settings(properties, Map.of()), installation).close();
+    Bootstrap.prepare(new LauncherSettings(properties, Map.of()), installation).close();
   }
 
   private static List<Path> saved(Path backups) throws IOException {
     try (Stream<Path> all = Files.list(backups)) {
-      return all.filter(one -> one.toString().contains("before-upgrade-")).toList();
+      return all.filter(path -> path.toString().contains("before-upgrade-")).toList();
     }
   }
 
@@ -114,7 +114,7 @@ class UpgradeIT {
   }
 
   private Map<String, String> on(Path home, Work work) throws Exception {
-    try (Home taken = Home.take(home);
+    try (DataDirectory taken = DataDirectory.acquire(home);
         EmbeddedDatabase database = EmbeddedDatabase.start(installation.database(), taken)) {
       return work.with(database.owner());
     }
@@ -144,9 +144,8 @@ class UpgradeIT {
     return contents;
   }
 
-  private static String first(Statement statement, String question, int column)
-      throws SQLException {
-    try (ResultSet answer = statement.executeQuery(question)) {
+  private static String first(Statement statement, String query, int column) throws SQLException {
+    try (ResultSet answer = statement.executeQuery(query)) {
       answer.next();
       return answer.getString(column);
     }

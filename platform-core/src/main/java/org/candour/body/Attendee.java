@@ -23,7 +23,7 @@ public record Attendee(
     Optional<String> seat,
     Set<String> seatTags,
     AttendanceClass as,
-    Mode mode,
+    MeetingMode mode,
     String shownAs,
     SeatTerms terms) {
   public Attendee {
@@ -34,7 +34,11 @@ public record Attendee(
 
   /** Creates an attendee without a seat: invited, presenting or in attendance. */
   public static Attendee guest(
-      PersonId person, Optional<String> agency, AttendanceClass as, Mode mode, String shownAs) {
+      PersonId person,
+      Optional<String> agency,
+      AttendanceClass as,
+      MeetingMode mode,
+      String shownAs) {
     return new Attendee(
         person,
         agency,

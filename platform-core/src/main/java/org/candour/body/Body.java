@@ -32,7 +32,7 @@ public record Body(
       List<Seat> seats,
       ChairRule chair,
       Citation cites) {
-    this(id, name, aliases, seats, chair, cites, Optional.empty(), Eligibility.open());
+    this(id, name, aliases, seats, chair, cites, Optional.empty(), Eligibility.unrestricted());
   }
 
   /** Returns the seat's own rule, falling back to the body's. */
@@ -64,7 +64,11 @@ public record Body(
   public List<Attendee> present(List<Attendee> present, Facts facts) {
     Set<String> seated = seatsFor(facts).stream().map(Seat::id).collect(Collectors.toSet());
     return present.stream()
-        .map(one -> one.seat().map(seated::contains).orElse(true) ? one : one.withoutSeat())
+        .map(
+            attendee ->
+                attendee.seat().map(seated::contains).orElse(true)
+                    ? attendee
+                    : attendee.withoutSeat())
         .toList();
   }
 }

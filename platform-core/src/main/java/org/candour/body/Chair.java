@@ -44,17 +44,18 @@ public record Chair(
     return new Chair(State.SET, posts, agency, says);
   }
 
-  Chair staying(Set<ChairTurn> others) {
+  Chair withMayStay(Set<ChairTurn> others) {
     return new Chair(state, posts, agency, says, others, vice, nobodyElse);
   }
 
   Chair withVice(Chair second) {
-    String both = says + " When the chair is away, the vice-chair: " + Sentence.within(second.says);
+    String both =
+        says + " When the chair is away, the vice-chair: " + Sentence.uncapitalise(second.says);
     return new Chair(state, posts, agency, both, mayStay, Optional.of(second), nobodyElse);
   }
 
   /** Returns a copy for which the attendees may not choose a substitute. */
-  Chair alone() {
+  Chair withoutSubstitute() {
     String both = says + " When they are away, nobody else chairs.";
     return new Chair(state, posts, agency, both, mayStay, vice, true);
   }
@@ -74,7 +75,7 @@ public record Chair(
         || attendee.posts().stream().anyMatch(posts::contains)
         || (agency.isPresent()
             && attendee.as().seated()
-            && attendee.terms().hasAVoice()
+            && attendee.terms().countsOrVotes()
             && agency.equals(attendee.agency()));
   }
 
@@ -95,7 +96,7 @@ public record Chair(
   public boolean leavesChoice(List<Attendee> present) {
     return state != State.NOT_SET
         && !nobodyElse
-        && present.stream().noneMatch(one -> allows(one, present));
+        && present.stream().noneMatch(attendee -> allows(attendee, present));
   }
 
   /** Returns whether the attendees may choose this person as chair, which requires a seat. */
@@ -120,7 +121,7 @@ public record Chair(
 
   /** Returns whether the attendee's turn has ended but they may continue if a reason is given. */
   public boolean mayStay(Attendee attendee) {
-    return mayStay.stream().anyMatch(turn -> turn.isOf(attendee));
+    return mayStay.stream().anyMatch(turn -> turn.belongsTo(attendee));
   }
 
   /** Returns the reason the attendee may not chair, or empty if they may. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 
 /** A chair rule that forbids the attendees from choosing a substitute chair. */
 public record ChairAlone(ChairRule chair) implements ChairRule {
@@ -18,7 +18,7 @@ public record ChairAlone(ChairRule chair) implements ChairRule {
 
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register, Set<ChairTurn> aside) {
-    return chair.chair(facts, day, register, aside).alone();
+    return chair.chair(facts, day, register, aside).withoutSubstitute();
   }
 
   @Override
@@ -27,10 +27,11 @@ public record ChairAlone(ChairRule chair) implements ChairRule {
   }
 
   @Override
-  public Saying saying(Register register, Vocabulary words) {
-    Saying its = chair.saying(register, words);
-    List<Saying> said = new ArrayList<>(its.parts());
-    said.add(Saying.of("While nobody is there who may chair, nobody else does."));
-    return new Saying(its.says(), said);
+  public RuleDescription describe(Register register, Vocabulary words) {
+    RuleDescription ruleDescription = chair.describe(register, words);
+    List<RuleDescription> ruleDescriptions = new ArrayList<>(ruleDescription.parts());
+    ruleDescriptions.add(
+        RuleDescription.of("While nobody is there who may chair, nobody else does."));
+    return new RuleDescription(ruleDescription.says(), ruleDescriptions);
   }
 }

@@ -11,7 +11,7 @@ import org.candour.criteria.Criterion;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Finding;
 import org.candour.criteria.Vocabulary;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 import org.candour.rule.Sentence;
 
 /**
@@ -31,15 +31,15 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
 
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {
-    Set<String> possible = possible(facts);
+    Set<String> possible = possiblePosts(facts);
     String names = Sentence.or(possible.stream().map(register::postName).toList());
-    String why = Sentence.and(why(facts));
+    String why = Sentence.and(reasons(facts));
     return possible.size() == 1
         ? new Chair(
             Chair.State.SET,
             possible,
             Optional.empty(),
-            "The chair for this case is the " + names + since(why))
+            "The chair for this case is the " + names + sinceClause(why))
         : new Chair(
             Chair.State.NOT_KNOWN,
             possible,
@@ -47,15 +47,15 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
             "Who chairs depends on something not known yet: " + why + ". It is the " + names + ".");
   }
 
-  private static String since(String why) {
+  private static String sinceClause(String why) {
     return why.isEmpty() ? "." : ", since " + why + ".";
   }
 
   /** Returns every post that may still turn out to be the chair. */
-  private Set<String> possible(Facts facts) {
+  private Set<String> possiblePosts(Facts facts) {
     Set<String> posts = new LinkedHashSet<>();
     for (Line line : lines) {
-      Answer answer = line.when().judge(facts).answer();
+      Answer answer = line.when().evaluate(facts).answer();
       if (answer != Answer.NO) {
         posts.add(line.post());
       }
@@ -67,37 +67,38 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
     return posts;
   }
 
-  private List<String> why(Facts facts) {
+  private List<String> reasons(Facts facts) {
     return lines.stream()
-        .map(line -> line.when().judge(facts))
+        .map(line -> line.when().evaluate(facts))
         .filter(finding -> finding.answer() != Answer.NO)
         .findFirst()
-        .map(ChairByCase::limbs)
+        .map(ChairByCase::subConditions)
         .orElse(List.of());
   }
 
-  private static List<String> limbs(Finding finding) {
+  private static List<String> subConditions(Finding finding) {
     return finding.because(finding.answer());
   }
 
   @Override
   public Optional<String> post(Facts facts) {
-    Set<String> possible = possible(facts);
+    Set<String> possible = possiblePosts(facts);
     return possible.size() == 1 ? possible.stream().findFirst() : Optional.empty();
   }
 
   @Override
-  public Saying saying(Register register, Vocabulary words) {
-    List<Saying> said = new ArrayList<>();
-    lines.forEach(line -> said.add(said(line, register, words)));
-    said.add(Saying.of("Otherwise the " + register.postName(otherwise) + " chairs."));
-    return new Saying(
-        "Who chairs depends on the case. The first of these that is so decides:", said);
+  public RuleDescription describe(Register register, Vocabulary words) {
+    List<RuleDescription> ruleDescriptions = new ArrayList<>();
+    lines.forEach(line -> ruleDescriptions.add(describeLine(line, register, words)));
+    ruleDescriptions.add(
+        RuleDescription.of("Otherwise the " + register.postName(otherwise) + " chairs."));
+    return new RuleDescription(
+        "Who chairs depends on the case. The first of these that is so decides:", ruleDescriptions);
   }
 
-  private static Saying said(Line line, Register register, Vocabulary words) {
+  private static RuleDescription describeLine(Line line, Register register, Vocabulary words) {
     return line.when()
-        .saying(words)
+        .describe(words)
         .after("The " + register.postName(line.post()) + " chairs when");
   }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 
 /** The chair rule used when the framework does not specify a chair. */
 public record ChairNotSet() implements ChairRule {
@@ -24,7 +24,7 @@ public record ChairNotSet() implements ChairRule {
   }
 
   @Override
-  public Saying saying(Register register, Vocabulary words) {
-    return Saying.of("Who chairs is not set by this framework. Anybody who is there may.");
+  public RuleDescription describe(Register register, Vocabulary words) {
+    return RuleDescription.of("Who chairs is not set by this framework. Anybody who is there may.");
   }
 }

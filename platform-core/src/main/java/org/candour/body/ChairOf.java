@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.Optional;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 
 /**
  * A chair rule under which a member from a given agency chairs. The agency decides which member.
@@ -23,7 +23,7 @@ public record ChairOf(String agency) implements ChairRule {
   }
 
   @Override
-  public Saying saying(Register register, Vocabulary words) {
-    return Saying.of("A member from " + register.agencyName(agency) + " chairs.");
+  public RuleDescription describe(Register register, Vocabulary words) {
+    return RuleDescription.of("A member from " + register.agencyName(agency) + " chairs.");
   }
 }

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 import org.candour.rule.Sentence;
 
 /** A chair rule under which the chair is chosen from the given posts, optionally for a term. */
-public record ChairOneOf(List<String> posts, Optional<Term> term) implements ChairRule {
+public record ChairOneOf(List<String> posts, Optional<ChairTerm> term) implements ChairRule {
   public ChairOneOf {
     posts = List.copyOf(posts);
   }
@@ -29,7 +29,7 @@ public record ChairOneOf(List<String> posts, Optional<Term> term) implements Cha
         "The chair is one of: "
             + Sentence.and(posts.stream().map(register::postName).toList())
             + "."
-            + term.map(its -> its.says(day)).orElse(""));
+            + term.map(chairTerm -> chairTerm.describeStatus(day)).orElse(""));
   }
 
   @Override
@@ -38,11 +38,11 @@ public record ChairOneOf(List<String> posts, Optional<Term> term) implements Cha
   }
 
   @Override
-  public Saying saying(Register register, Vocabulary words) {
-    return Saying.of(
+  public RuleDescription describe(Register register, Vocabulary words) {
+    return RuleDescription.of(
         "One of these chairs: "
             + Sentence.or(posts.stream().map(post -> "the " + register.postName(post)).toList())
             + "."
-            + term.map(its -> " " + its.words()).orElse(""));
+            + term.map(chairTerm -> " " + chairTerm.describe()).orElse(""));
   }
 }

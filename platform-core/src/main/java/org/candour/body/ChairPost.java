@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 
 /** A chair rule under which one fixed post always chairs. */
 public record ChairPost(String post) implements ChairRule {
@@ -24,7 +24,7 @@ public record ChairPost(String post) implements ChairRule {
   }
 
   @Override
-  public Saying saying(Register register, Vocabulary words) {
-    return Saying.of("The " + register.postName(post) + " chairs.");
+  public RuleDescription describe(Register register, Vocabulary words) {
+    return RuleDescription.of("The " + register.postName(post) + " chairs.");
   }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 import org.candour.rule.Sentence;
 
 /**
@@ -25,7 +25,7 @@ import org.candour.rule.Sentence;
  *     that item
  */
 public record ChairRotates(
-    List<ChairTurn> turns, Period period, LocalDate since, Term.Ends ends, boolean passedOver)
+    List<ChairTurn> turns, Period period, LocalDate since, ChairTerm.Ends ends, boolean passedOver)
     implements ChairRule {
   public ChairRotates {
     turns = List.copyOf(turns);
@@ -36,7 +36,12 @@ public record ChairRotates(
 
   /** Creates a rotation among agencies in which each turn has a hard end. */
   public ChairRotates(List<String> agencies, Period period, LocalDate since) {
-    this(agencies.stream().map(ChairTurn::ofAgency).toList(), period, since, Term.Ends.HARD, false);
+    this(
+        agencies.stream().map(ChairTurn::ofAgency).toList(),
+        period,
+        since,
+        ChairTerm.Ends.HARD,
+        false);
   }
 
   @Override
@@ -46,48 +51,52 @@ public record ChairRotates(
 
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register, Set<ChairTurn> aside) {
-    List<ChairTurn> inOrder = from(turn(day));
+    List<ChairTurn> inOrder = turnsStartingAt(turnIndexOn(day));
     List<ChairTurn> free =
         inOrder.stream().filter(turn -> !passedOver || !aside.contains(turn)).toList();
     if (free.isEmpty()) {
       return Chair.open(
           Chair.State.NOT_KNOWN, "Everybody whose turn it could be has an interest in this item.");
     }
-    ChairTurn mine = free.get(0);
-    return Chair.of(mine, says(inOrder.get(0), mine, register)).staying(stay(day, mine));
+    ChairTurn current = free.get(0);
+    return Chair.of(current, explain(inOrder.get(0), current, register))
+        .withMayStay(mayStay(day, current));
   }
 
-  private String says(ChairTurn due, ChairTurn mine, Register register) {
+  private String explain(ChairTurn due, ChairTurn current, Register register) {
     String turn =
         "The chair passes round the "
             + (due.post() ? "posts" : "agencies")
             + "; this turn is "
             + register.possessive(due)
             + ".";
-    return due.equals(mine)
+    return due.equals(current)
         ? turn
-        : turn + " There is an interest in this item, so it passes to " + mine.name(register) + ".";
+        : turn
+            + " There is an interest in this item, so it passes to "
+            + current.name(register)
+            + ".";
   }
 
   /** Returns the holder of the previous turn, if turns do not have a hard end. */
-  private Set<ChairTurn> stay(LocalDate day, ChairTurn mine) {
-    int turn = turn(day);
+  private Set<ChairTurn> mayStay(LocalDate day, ChairTurn current) {
+    int turn = turnIndexOn(day);
     Set<ChairTurn> stay = new LinkedHashSet<>();
-    if (ends == Term.Ends.NORMALLY && turn > 0) {
+    if (ends == ChairTerm.Ends.NORMALLY && turn > 0) {
       stay.add(turns.get((turn - 1) % turns.size()));
     }
-    stay.remove(mine);
+    stay.remove(current);
     return stay;
   }
 
-  private List<ChairTurn> from(int turn) {
+  private List<ChairTurn> turnsStartingAt(int turn) {
     int first = turn % turns.size();
     return Stream.concat(
             turns.subList(first, turns.size()).stream(), turns.subList(0, first).stream())
         .toList();
   }
 
-  private int turn(LocalDate day) {
+  private int turnIndexOn(LocalDate day) {
     int turn = 0;
     while (!since.plus(period.multipliedBy(turn + 1)).isAfter(day)) {
       turn++;
@@ -101,20 +110,21 @@ public record ChairRotates(
   }
 
   @Override
-  public Saying saying(Register register, Vocabulary words) {
-    List<Saying> said = new ArrayList<>();
-    said.add(Saying.of("A turn lasts " + Term.words(period) + "."));
-    said.add(Saying.of("The first turn began on " + Sentence.day(since) + "."));
-    said.add(Saying.of("When a turn ends, " + ends.words() + "."));
+  public RuleDescription describe(Register register, Vocabulary words) {
+    List<RuleDescription> ruleDescriptions = new ArrayList<>();
+    ruleDescriptions.add(RuleDescription.of("A turn lasts " + ChairTerm.describe(period) + "."));
+    ruleDescriptions.add(
+        RuleDescription.of("The first turn began on " + Sentence.day(since) + "."));
+    ruleDescriptions.add(RuleDescription.of("When a turn ends, " + ends.label() + "."));
     if (passedOver) {
-      said.add(
-          Saying.of(
+      ruleDescriptions.add(
+          RuleDescription.of(
               "Whoever has an interest in an item gives the chair to the next in turn for it."));
     }
-    return new Saying(
+    return new RuleDescription(
         "The chair passes round in this order: "
-            + Sentence.and(turns.stream().map(turn -> turn.said(register)).toList())
+            + Sentence.and(turns.stream().map(turn -> turn.nameInSentence(register)).toList())
             + ".",
-        said);
+        ruleDescriptions);
   }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 
 /**
  * Determines who chairs a body. {@link ChairNotSet} represents a framework that does not specify a
@@ -35,7 +35,7 @@ public sealed interface ChairRule
   }
 
   /** Describes the rule for readers of the policy. */
-  Saying saying(Register register, Vocabulary words);
+  RuleDescription describe(Register register, Vocabulary words);
 
   /** Returns the post that must chair for the case, if there is exactly one. */
   Optional<String> post(Facts facts);

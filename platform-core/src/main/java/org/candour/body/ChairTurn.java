@@ -20,18 +20,18 @@ public record ChairTurn(boolean post, String id) {
    * Returns the name for use in a sentence: "the Chief Nurse" for a post, "Northshire Council" for
    * an agency.
    */
-  String said(Register register) {
+  String nameInSentence(Register register) {
     return (post ? "the " : "") + name(register);
   }
 
-  boolean isOf(Attendee one) {
-    return post ? one.posts().contains(id) : one.agency().map(id::equals).orElse(false);
+  boolean belongsTo(Attendee attendee) {
+    return post ? attendee.posts().contains(id) : attendee.agency().map(id::equals).orElse(false);
   }
 
   /** Returns every turn the attendee could take, through their posts or their agency. */
-  public static Stream<ChairTurn> of(Attendee one) {
+  public static Stream<ChairTurn> of(Attendee attendee) {
     return Stream.concat(
-        one.posts().stream().map(ChairTurn::ofPost),
-        one.agency().stream().map(ChairTurn::ofAgency));
+        attendee.posts().stream().map(ChairTurn::ofPost),
+        attendee.agency().stream().map(ChairTurn::ofAgency));
   }
 }

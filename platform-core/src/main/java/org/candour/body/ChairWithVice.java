@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Vocabulary;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 import org.candour.rule.Sentence;
 
 /** A chair rule with a vice-chair, who chairs when no eligible chair is present. */
@@ -30,15 +30,15 @@ public record ChairWithVice(ChairRule chair, ChairRule vice) implements ChairRul
   }
 
   @Override
-  public Saying saying(Register register, Vocabulary words) {
-    Saying first = chair.saying(register, words);
-    Saying second = vice.saying(register, words);
-    List<Saying> said = new ArrayList<>(first.parts());
-    said.add(
-        new Saying(
+  public RuleDescription describe(Register register, Vocabulary words) {
+    RuleDescription first = chair.describe(register, words);
+    RuleDescription second = vice.describe(register, words);
+    List<RuleDescription> ruleDescriptions = new ArrayList<>(first.parts());
+    ruleDescriptions.add(
+        new RuleDescription(
             "While nobody is there who may chair, the vice-chair does. "
-                + Sentence.start(second.says()),
+                + Sentence.capitalise(second.says()),
             second.parts()));
-    return new Saying(first.says(), said);
+    return new RuleDescription(first.says(), ruleDescriptions);
   }
 }

@@ -22,7 +22,7 @@ public record Eligibility(List<Exclusion> notIf, List<String> asks, List<String>
   }
 
   /** Returns an eligibility with no conditions. */
-  public static Eligibility open() {
+  public static Eligibility unrestricted() {
     return new Eligibility(List.of(), List.of());
   }
 }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.candour.criteria.Criterion;
 import org.candour.criteria.Vocabulary;
 import org.candour.rule.Rule;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 
 /** A condition that bars a person from an appointment. */
 public sealed interface Exclusion {
@@ -15,20 +15,22 @@ public sealed interface Exclusion {
   boolean deputiesOnly();
 
   /** Appends "(deputies only)" to the description where that applies. */
-  default Saying said(Saying saying) {
-    return deputiesOnly() ? new Saying(saying.says() + " (deputies only)", saying.parts()) : saying;
+  default RuleDescription said(RuleDescription saying) {
+    return deputiesOnly()
+        ? new RuleDescription(saying.says() + " (deputies only)", saying.parts())
+        : saying;
   }
 
   /**
    * Describes who is excluded, as a clause that completes the sentence introducing the exclusions.
    */
-  Saying saying(Vocabulary words);
+  RuleDescription describe(Vocabulary words);
 
   /** Excludes a person whose declarations for the appointment meet the criterion. */
   record Declared(Criterion when, Optional<Rule> rule, boolean deputiesOnly) implements Exclusion {
     @Override
-    public Saying saying(Vocabulary words) {
-      return said(when.saying(words));
+    public RuleDescription describe(Vocabulary words) {
+      return said(when.describe(words));
     }
   }
 
@@ -40,8 +42,8 @@ public sealed interface Exclusion {
   record WorksForOne(String tag, String label, Optional<Rule> rule, boolean deputiesOnly)
       implements Exclusion {
     @Override
-    public Saying saying(Vocabulary words) {
-      return said(Saying.of("works for an organisation of this kind: " + label));
+    public RuleDescription describe(Vocabulary words) {
+      return said(RuleDescription.of("works for an organisation of this kind: " + label));
     }
   }
 }

@@ -29,7 +29,7 @@ public record Post(
 
   /** Creates a post with no rule and no eligibility conditions. */
   public Post(String id, String name, Optional<String> agency, Set<String> tags) {
-    this(id, name, agency, tags, false, Eligibility.open(), Optional.empty());
+    this(id, name, agency, tags, false, Eligibility.unrestricted(), Optional.empty());
   }
 
   /** Returns whether the post belongs to the business unit, which runs the partnership. */

@@ -35,7 +35,7 @@ public record Register(List<Agency> agencies, List<Post> posts) {
    * Returns whether a post's name mentions its agency, in full or abbreviated, as "Nurse, Board"
    * does for "North Board".
    */
-  public static boolean says(String post, String agency) {
+  public static boolean mentionsAgency(String post, String agency) {
     int comma = post.lastIndexOf(',');
     return post.contains(agency)
         || (comma > 0 && agency.contains(post.substring(comma + 1).strip()));
@@ -43,7 +43,7 @@ public record Register(List<Agency> agencies, List<Post> posts) {
 
   /** Returns the possessive form, such as "the council's", to follow "this turn is". */
   String possessive(ChairTurn turn) {
-    return turn.said(this) + "'s";
+    return turn.nameInSentence(this) + "'s";
   }
 
   /** Returns the agency's tags, which also apply to its people. */

@@ -68,13 +68,13 @@ public record Seat(
         counts,
         votes,
         false,
-        Eligibility.open(),
+        Eligibility.unrestricted(),
         Optional.empty());
   }
 
   /** Evaluates the seat's condition for a case. Empty if the seat is unconditional. */
   public Optional<Finding> condition(Facts facts) {
-    return onlyWhen.map(criterion -> criterion.judge(facts));
+    return onlyWhen.map(criterion -> criterion.evaluate(facts));
   }
 
   /** Returns whether the seat exists for a case. An unconditional seat always does. */
@@ -91,7 +91,7 @@ public record Seat(
    * Returns whether the seat counts towards the quorum or carries a vote. Otherwise its holder only
    * sits with the members.
    */
-  public boolean hasAVoice() {
+  public boolean countsOrVotes() {
     return counts || votes;
   }
 }

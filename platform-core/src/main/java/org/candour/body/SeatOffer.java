@@ -11,7 +11,8 @@ public record SeatOffer(Seat seat, AttendanceClass as, Appointment by) {
    *
    * @param posts the posts the person holds on that day
    */
-  public Attendee taken(Set<String> posts, Mode mode, String shownAs, Register register) {
+  public Attendee toAttendee(
+      Set<String> posts, MeetingMode mode, String shownAs, Register register) {
     return new Attendee(
         by.person(),
         Optional.of(by.agency()),

@@ -21,7 +21,7 @@ public record SeatTerms(
    * Returns whether the seat counts towards the quorum or carries a vote. Otherwise its holder only
    * sits with the members.
    */
-  public boolean hasAVoice() {
+  public boolean countsOrVotes() {
     return counts || votes;
   }
 }

@@ -14,22 +14,22 @@ import org.candour.casework.mail.MailService;
 import org.candour.casework.meetings.DutyService;
 import org.candour.casework.meetings.MeetingService;
 import org.candour.casework.minutes.MinutesService;
-import org.candour.casework.moves.Errands;
-import org.candour.casework.moves.MoveService;
-import org.candour.casework.moves.TrialService;
+import org.candour.casework.moves.BackgroundWorkTrigger;
+import org.candour.casework.moves.CaseMigrationService;
+import org.candour.casework.moves.DryRunService;
 import org.candour.casework.notes.NoteService;
-import org.candour.casework.opening.LeftService;
-import org.candour.casework.people.ComingIn;
+import org.candour.casework.opening.SetupTaskService;
+import org.candour.casework.people.InvitationAcceptance;
 import org.candour.casework.people.PeopleService;
 import org.candour.casework.policy.DraftService;
 import org.candour.casework.policy.PolicyUpdateService;
 import org.candour.casework.policy.TemplateService;
 import org.candour.casework.policy.VersionService;
+import org.candour.casework.record.AuditTrailService;
 import org.candour.casework.record.ErasureCleanup;
-import org.candour.casework.record.RecordService;
 import org.candour.casework.request.CommandRunner;
-import org.candour.casework.request.Policies;
 import org.candour.casework.request.QueryRunner;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.retention.RetentionService;
 import org.candour.casework.returns.ReturnService;
 import org.candour.casework.scrutiny.ScrutinyService;
@@ -46,7 +46,7 @@ import org.candour.casework.subjectaccess.SubjectAccessService;
 public class Casework {
   private final CommandRunner runner;
   private final QueryRunner queries;
-  private final Errands errands = new Errands();
+  private final BackgroundWorkTrigger errands = new BackgroundWorkTrigger();
 
   /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
@@ -56,7 +56,7 @@ public class Casework {
   }
 
   @Inject
-  public Casework(Store store, Policies policies, InstantSource clock) {
+  public Casework(Store store, ReferenceDataCache policies, InstantSource clock) {
     this.runner = new CommandRunner(store, policies, clock);
     this.queries = new QueryRunner(store, policies, clock);
   }
@@ -98,16 +98,16 @@ public class Casework {
     return new PeopleService(runner, queries);
   }
 
-  public ComingIn comingIn() {
-    return new ComingIn(runner);
+  public InvitationAcceptance invitationAcceptance() {
+    return new InvitationAcceptance(runner);
   }
 
   public MailService mail() {
     return new MailService(runner, queries);
   }
 
-  public Reminders reminders() {
-    return new Reminders(queries);
+  public ReminderService reminders() {
+    return new ReminderService(queries);
   }
 
   /** Returns the service that emails the notices required by the policy. */
@@ -143,8 +143,8 @@ public class Casework {
     return new ClosureService(runner, queries);
   }
 
-  public LeftService left() {
-    return new LeftService(queries);
+  public SetupTaskService setupTasks() {
+    return new SetupTaskService(queries);
   }
 
   public DraftService drafts() {
@@ -170,17 +170,17 @@ public class Casework {
   }
 
   /** Returns the service for dry runs of a policy against open cases. */
-  public TrialService trials() {
-    return new TrialService(queries, errands);
+  public DryRunService trials() {
+    return new DryRunService(queries, errands);
   }
 
   /** Returns the service that migrates cases to another policy version. */
-  public MoveService moves() {
-    return new MoveService(runner, queries, errands);
+  public CaseMigrationService moves() {
+    return new CaseMigrationService(runner, queries, errands);
   }
 
   /** Returns the trigger for newly queued background work. */
-  Errands errands() {
+  BackgroundWorkTrigger backgroundWorkTrigger() {
     return errands;
   }
 
@@ -199,7 +199,7 @@ public class Casework {
     return new RetentionService(runner, queries);
   }
 
-  public RecordService record() {
-    return new RecordService(queries);
+  public AuditTrailService record() {
+    return new AuditTrailService(queries);
   }
 }

@@ -7,33 +7,33 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.candour.casework.cases.CaseEntries;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.cases.CaseCommandHandler;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.mail.MailEnqueuer;
+import org.candour.casework.mail.NoticeQueries;
+import org.candour.casework.mail.NoticeRecipients;
 import org.candour.casework.mail.NoticeView;
-import org.candour.casework.mail.Notices;
-import org.candour.casework.mail.Telling;
-import org.candour.casework.mail.ToBeTold;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Change;
 import org.candour.casework.request.Clocks;
+import org.candour.casework.request.CommandContext;
 import org.candour.casework.request.PartnershipData;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
+import org.candour.casework.request.RequestContext;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.ReadKind;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.mail.OutboxRow;
 import org.candour.casework.store.mail.OutboxRow.State;
-import org.candour.engine.progress.StepStanding;
-import org.candour.journal.Basis;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.NoticeSent;
-import org.candour.journal.Happening.StepDone;
-import org.candour.journal.StepOf;
+import org.candour.engine.progress.StepStatus;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.NoticeSent;
+import org.candour.journal.JournalEvent.StepDone;
+import org.candour.journal.ReviewStepKey;
 import org.candour.pathway.Step;
 import org.candour.tenancy.PartnershipId;
-import org.candour.time.At;
+import org.candour.time.AtInstant;
 
 /**
  * Handles notices sent by email.
@@ -48,36 +48,43 @@ public record NoticeService(QueryRunner queries) {
    * Returns the notices that the user can send in a case now, or empty if they have no access to
    * it.
    */
-  public Optional<List<NoticeView>> of(Who who, String reference) {
+  public Optional<List<NoticeView>> of(TenantUser who, String reference) {
     return queries.ofCase(
         who,
         ReadKind.CASE,
         reference,
-        (request, opened) -> Optional.of(new Notices(request, opened).all()));
+        (request, opened) -> Optional.of(new NoticeQueries(request, opened).all()));
   }
 
   /**
    * Records the notices that have been fully delivered. Works from the stored outbox, so it does
    * not matter which node sent the emails or whether the service restarted in between.
    */
-  public void record(PartnershipId p) {
+  public void recordDelivered(PartnershipId partnership) {
     List<List<OutboxRow>> all =
-        queries.store().untilDone(tx -> List.copyOf(bySending(telling(p, tx)).values()));
-    all.stream().filter(NoticeService::ended).forEach(rows -> settle(p, rows.get(0)));
+        queries
+            .store()
+            .inTransactionWithRetry(
+                tx -> List.copyOf(groupByDispatch(mailEnqueuer(partnership, tx)).values()));
+    all.stream()
+        .filter(NoticeService::allFinished)
+        .forEach(rows -> settle(partnership, rows.get(0)));
   }
 
-  private Telling telling(PartnershipId p, Store.Tx tx) {
-    Instant now = Clocks.now(queries.clock(), p, tx);
-    return new Telling(p, tx, new PartnershipData(p, tx, queries.policies(), now), now);
+  private MailEnqueuer mailEnqueuer(PartnershipId partnership, Store.Tx tx) {
+    Instant now = Clocks.now(queries.clock(), partnership, tx);
+    return new MailEnqueuer(
+        partnership, tx, new PartnershipData(partnership, tx, queries.policies(), now), now);
   }
 
-  private static Map<String, List<OutboxRow>> bySending(Telling telling) {
-    return Notices.unsettled(telling).stream()
-        .collect(Collectors.groupingBy(NoticeService::sending, TreeMap::new, Collectors.toList()));
+  private static Map<String, List<OutboxRow>> groupByDispatch(MailEnqueuer telling) {
+    return NoticeQueries.unsettled(telling).stream()
+        .collect(
+            Collectors.groupingBy(NoticeService::dispatchKey, TreeMap::new, Collectors.toList()));
   }
 
   /** Returns the grouping key: the case and the entry that sent the notice. */
-  private static String sending(OutboxRow row) {
+  private static String dispatchKey(OutboxRow row) {
     return row.subject() + "/" + row.occurrence();
   }
 
@@ -85,67 +92,71 @@ public record NoticeService(QueryRunner queries) {
    * Returns whether every email was sent or dropped. A failed email blocks the notice until a user
    * resolves it.
    */
-  private static boolean ended(List<OutboxRow> rows) {
+  private static boolean allFinished(List<OutboxRow> rows) {
     return rows.stream().allMatch(row -> row.state() == State.SENT || row.state() == State.DROPPED);
   }
 
-  private void settle(PartnershipId p, OutboxRow one) {
-    Optional<Caller> sender = sender(p, one).flatMap(queries::standing);
+  private void settle(PartnershipId partnership, OutboxRow outboxRow) {
+    Optional<Caller> sender = sender(partnership, outboxRow).flatMap(queries::resolveCaller);
     queries
         .store()
-        .untilDone(
+        .inTransactionWithRetry(
             tx -> {
-              Telling telling = telling(p, tx);
-              List<OutboxRow> rows = bySending(telling).getOrDefault(sending(one), List.of());
-              if (!rows.isEmpty() && ended(rows) && !telling.data().closed()) {
+              MailEnqueuer telling = mailEnqueuer(partnership, tx);
+              List<OutboxRow> rows =
+                  groupByDispatch(telling).getOrDefault(dispatchKey(outboxRow), List.of());
+              if (!rows.isEmpty() && allFinished(rows) && !telling.data().closed()) {
                 sender
-                    .filter(caller -> nobodyIsLeft(telling, one))
-                    .ifPresent(caller -> given(telling, caller, rows));
-                end(telling, rows);
+                    .filter(caller -> noRecipientsRemain(telling, outboxRow))
+                    .ifPresent(caller -> recordGiven(telling, caller, rows));
+                markSettled(telling, rows);
               }
               return rows;
             });
   }
 
-  private static boolean nobodyIsLeft(Telling telling, OutboxRow one) {
-    PartnershipData.Loaded its = telling.data().caseFile(one.subject(), telling.now());
-    StepOf of = Notices.step(one);
-    return its.assessment()
+  private static boolean noRecipientsRemain(MailEnqueuer telling, OutboxRow outboxRow) {
+    PartnershipData.Loaded loaded = telling.data().caseFile(outboxRow.subject(), telling.now());
+    ReviewStepKey of = NoticeQueries.step(outboxRow);
+    return loaded
+        .assessment()
         .review(of.review())
         .flatMap(
             review ->
                 review
                     .step(of.step())
-                    .map(StepStanding::step)
+                    .map(StepStatus::step)
                     .filter(Step.Obligation.class::isInstance)
                     .map(
                         duty ->
-                            ToBeTold.of(
+                            NoticeRecipients.of(
                                 telling,
-                                one.subject(),
-                                its.caseFile(),
-                                its.assessment(),
+                                outboxRow.subject(),
+                                loaded.caseFile(),
+                                loaded.assessment(),
                                 review,
                                 (Step.Obligation) duty)))
-        .filter(ToBeTold::isNobody)
+        .filter(NoticeRecipients::allNotified)
         .isPresent();
   }
 
-  private Optional<Who> sender(PartnershipId p, OutboxRow one) {
+  private Optional<TenantUser> sender(PartnershipId partnership, OutboxRow outboxRow) {
     return queries
         .store()
-        .untilDone(
+        .inTransactionWithRetry(
             tx -> {
-              Telling telling = telling(p, tx);
+              MailEnqueuer telling = mailEnqueuer(partnership, tx);
               return telling
                   .data()
-                  .caseFile(one.subject(), telling.now())
+                  .caseFile(outboxRow.subject(), telling.now())
                   .journal()
                   .entries()
                   .stream()
-                  .filter(entry -> Long.toString(entry.place()).equals(one.occurrence()))
+                  .filter(entry -> Long.toString(entry.place()).equals(outboxRow.occurrence()))
                   .filter(entry -> entry.what() instanceof NoticeSent)
-                  .map((Entry entry) -> new Who(p, entry.stamp().by().person()))
+                  .map(
+                      (JournalEntry entry) ->
+                          new TenantUser(partnership, entry.stamp().by().person()))
                   .findFirst();
             });
   }
@@ -153,36 +164,39 @@ public record NoticeService(QueryRunner queries) {
   /**
    * Records the step as done, unless it has since been recorded manually or is no longer required.
    */
-  private static void given(Telling telling, Caller caller, List<OutboxRow> rows) {
-    OutboxRow one = rows.get(0);
-    StepOf step = Notices.step(one);
-    Request request = new Request(caller, telling.data(), telling.tx(), telling.now());
-    Optional<CaseRow> row = telling.tx().cases().byId(telling.p(), one.subject());
+  private static void recordGiven(MailEnqueuer telling, Caller caller, List<OutboxRow> rows) {
+    OutboxRow outboxRow = rows.get(0);
+    ReviewStepKey step = NoticeQueries.step(outboxRow);
+    RequestContext request =
+        new RequestContext(caller, telling.data(), telling.tx(), telling.now());
+    Optional<CaseRow> row = telling.tx().cases().byId(telling.p(), outboxRow.subject());
     rows.stream()
-        .filter(its -> its.state() == State.SENT)
-        .flatMap(its -> its.endedAt().stream())
+        .filter(otherOutboxRow -> otherOutboxRow.state() == State.SENT)
+        .flatMap(otherOutboxRow -> otherOutboxRow.endedAt().stream())
         .max(Comparator.naturalOrder())
         .ifPresent(
             last ->
-                new CaseEntries(new Change(request, then(last)))
-                    .appendIfAdmitted(
+                new CaseCommandHandler(new CommandContext(request, reportedAt(last)))
+                    .appendIfAccepted(
                         row.orElseThrow(),
-                        telling.data().caseFile(one.subject(), telling.now()).journal(),
+                        telling.data().caseFile(outboxRow.subject(), telling.now()).journal(),
                         List.of(
                             StepDone.byMail(
-                                step.review(), step.step(), Long.parseLong(one.occurrence())))));
+                                step.review(),
+                                step.step(),
+                                Long.parseLong(outboxRow.occurrence())))));
   }
 
-  private static Terms then(Instant last) {
-    return new Terms(
-        Basis.REPORT,
-        Optional.of(new At(last)),
+  private static CommandOptions reportedAt(Instant last) {
+    return new CommandOptions(
+        EntryBasis.REPORT,
+        Optional.of(new AtInstant(last)),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
 
-  private static void end(Telling telling, List<OutboxRow> rows) {
+  private static void markSettled(MailEnqueuer telling, List<OutboxRow> rows) {
     for (OutboxRow row : rows) {
       telling
           .tx()
@@ -191,7 +205,7 @@ public record NoticeService(QueryRunner queries) {
               telling.p(),
               List.of(row.id()),
               row.state(),
-              Notices.SETTLED,
+              NoticeQueries.SETTLED,
               row.endedAt().orElse(telling.now()));
     }
   }

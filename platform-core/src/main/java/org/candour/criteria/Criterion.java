@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.rule.Saying;
-import org.candour.time.KnownDay;
+import org.candour.rule.RuleDescription;
+import org.candour.time.PartialDate;
 
 /**
  * A condition over the facts of a case. Evaluation reports on each sub-condition and is advisory:
@@ -16,18 +16,18 @@ import org.candour.time.KnownDay;
  */
 public sealed interface Criterion {
   /** Evaluates this criterion against the facts. */
-  Finding judge(Facts facts);
+  Finding evaluate(Facts facts);
 
   /** Returns the ids of the facts that it reads. */
-  Stream<String> reads();
+  Stream<String> factIds();
 
   /** Returns the steps whose outcome it depends on. */
   default Stream<String> steps() {
-    return limbs().stream().flatMap(Criterion::steps);
+    return subConditions().stream().flatMap(Criterion::steps);
   }
 
   /** Returns its sub-conditions; none for a leaf. */
-  default List<Criterion> limbs() {
+  default List<Criterion> subConditions() {
     return List.of();
   }
 
@@ -40,11 +40,11 @@ public sealed interface Criterion {
    * Returns whether it depends on a lawfully erased fact, which must not count against anything.
    */
   default boolean readsErased(Facts facts) {
-    return reads().anyMatch(id -> facts.of(id) instanceof Value.Erased);
+    return factIds().anyMatch(id -> facts.of(id) instanceof Value.Erased);
   }
 
   /** Describes the criterion and its sub-conditions for readers of the policy. */
-  Saying saying(Vocabulary words);
+  RuleDescription describe(Vocabulary words);
 
   /** True if all sub-conditions are true. */
   record All(List<Criterion> of) implements Criterion {
@@ -53,19 +53,19 @@ public sealed interface Criterion {
     }
 
     @Override
-    public List<Criterion> limbs() {
+    public List<Criterion> subConditions() {
       return of;
     }
 
     @Override
-    public Finding judge(Facts facts) {
-      List<Finding> parts = of.stream().map(c -> c.judge(facts)).toList();
-      return new Finding("all of these", Kleene.all(parts), parts);
+    public Finding evaluate(Facts facts) {
+      List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
+      return new Finding("all of these", KleeneLogic.all(parts), parts);
     }
 
     @Override
-    public Stream<String> reads() {
-      return of.stream().flatMap(Criterion::reads);
+    public Stream<String> factIds() {
+      return of.stream().flatMap(Criterion::factIds);
     }
 
     @Override
@@ -74,8 +74,8 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Saying saying(Vocabulary words) {
-      return Limbs.said("all of these", of, words);
+    public RuleDescription describe(Vocabulary words) {
+      return CompoundCriterionFormatter.describe("all of these", of, words);
     }
   }
 
@@ -86,19 +86,19 @@ public sealed interface Criterion {
     }
 
     @Override
-    public List<Criterion> limbs() {
+    public List<Criterion> subConditions() {
       return of;
     }
 
     @Override
-    public Finding judge(Facts facts) {
-      List<Finding> parts = of.stream().map(c -> c.judge(facts)).toList();
-      return new Finding("any of these", Kleene.any(parts), parts);
+    public Finding evaluate(Facts facts) {
+      List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
+      return new Finding("any of these", KleeneLogic.any(parts), parts);
     }
 
     @Override
-    public Stream<String> reads() {
-      return of.stream().flatMap(Criterion::reads);
+    public Stream<String> factIds() {
+      return of.stream().flatMap(Criterion::factIds);
     }
 
     @Override
@@ -107,8 +107,8 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Saying saying(Vocabulary words) {
-      return Limbs.said("any of these", of, words);
+    public RuleDescription describe(Vocabulary words) {
+      return CompoundCriterionFormatter.describe("any of these", of, words);
     }
   }
 
@@ -119,19 +119,19 @@ public sealed interface Criterion {
     }
 
     @Override
-    public List<Criterion> limbs() {
+    public List<Criterion> subConditions() {
       return of;
     }
 
     @Override
-    public Finding judge(Facts facts) {
-      List<Finding> parts = of.stream().map(c -> c.judge(facts)).toList();
-      return new Finding(Finding.NONE, Kleene.any(parts).not(), parts);
+    public Finding evaluate(Facts facts) {
+      List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
+      return new Finding(Finding.NONE, KleeneLogic.any(parts).not(), parts);
     }
 
     @Override
-    public Stream<String> reads() {
-      return of.stream().flatMap(Criterion::reads);
+    public Stream<String> factIds() {
+      return of.stream().flatMap(Criterion::factIds);
     }
 
     @Override
@@ -140,8 +140,8 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Saying saying(Vocabulary words) {
-      return Limbs.said("none of these", of, words);
+    public RuleDescription describe(Vocabulary words) {
+      return CompoundCriterionFormatter.describe("none of these", of, words);
     }
   }
 
@@ -151,21 +151,21 @@ public sealed interface Criterion {
    */
   record Presumed(Criterion of, Answer meanwhile) implements Criterion {
     @Override
-    public List<Criterion> limbs() {
+    public List<Criterion> subConditions() {
       return List.of(of);
     }
 
     @Override
-    public Finding judge(Facts facts) {
-      Finding found = of.judge(facts);
+    public Finding evaluate(Facts facts) {
+      Finding found = of.evaluate(facts);
       return found.answer() == Answer.NOT_KNOWN
           ? new Finding(found.says(), meanwhile, List.of())
           : found;
     }
 
     @Override
-    public Stream<String> reads() {
-      return of.reads();
+    public Stream<String> factIds() {
+      return of.factIds();
     }
 
     @Override
@@ -174,11 +174,12 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Saying saying(Vocabulary words) {
-      Saying said = of.saying(words);
+    public RuleDescription describe(Vocabulary words) {
+      RuleDescription ruleDescription = of.describe(words);
       String counts = meanwhile == Answer.YES ? "holds" : "does not hold";
-      return new Saying(
-          said.says() + " (while it is not known, this " + counts + ")", said.parts());
+      return new RuleDescription(
+          ruleDescription.says() + " (while it is not known, this " + counts + ")",
+          ruleDescription.parts());
     }
   }
 
@@ -189,20 +190,20 @@ public sealed interface Criterion {
     }
 
     @Override
-    public List<Criterion> limbs() {
+    public List<Criterion> subConditions() {
       return of;
     }
 
     @Override
-    public Finding judge(Facts facts) {
-      List<Finding> parts = of.stream().map(c -> c.judge(facts)).toList();
+    public Finding evaluate(Facts facts) {
+      List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
       return new Finding(
-          "at least " + atLeast + " of these", Kleene.atLeast(atLeast, parts), parts);
+          "at least " + atLeast + " of these", KleeneLogic.atLeast(atLeast, parts), parts);
     }
 
     @Override
-    public Stream<String> reads() {
-      return of.stream().flatMap(Criterion::reads);
+    public Stream<String> factIds() {
+      return of.stream().flatMap(Criterion::factIds);
     }
 
     @Override
@@ -211,8 +212,8 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Saying saying(Vocabulary words) {
-      return Limbs.said("at least " + atLeast + " of these", of, words);
+    public RuleDescription describe(Vocabulary words) {
+      return CompoundCriterionFormatter.describe("at least " + atLeast + " of these", of, words);
     }
   }
 
@@ -227,13 +228,13 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Finding judge(Facts facts) {
+    public Finding evaluate(Facts facts) {
       return new Finding(label, answer(facts.of(fact)), List.of());
     }
 
     private Answer answer(Value value) {
-      if (value instanceof Value.YesNo said) {
-        return Answer.of(oneOf.contains(said.yes() ? "yes" : "no"));
+      if (value instanceof Value.YesNo yesNo) {
+        return Answer.of(oneOf.contains(yesNo.yes() ? "yes" : "no"));
       }
       return value instanceof Value.Choice choice
           ? Answer.of(oneOf.contains(choice.option()))
@@ -241,15 +242,16 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Stream<String> reads() {
+    public Stream<String> factIds() {
       return Stream.of(fact);
     }
 
     /** Always names the fact and its values, preceded by the custom label if there is one. */
     @Override
-    public Saying saying(Vocabulary words) {
-      String asks = words.asks(fact, oneOf);
-      return Saying.of(label.startsWith(words.called(fact)) ? asks : label + " (" + asks + ")");
+    public RuleDescription describe(Vocabulary words) {
+      String asks = words.describeCondition(fact, oneOf);
+      return RuleDescription.of(
+          label.startsWith(words.nameOf(fact)) ? asks : label + " (" + asks + ")");
     }
   }
 
@@ -258,35 +260,37 @@ public sealed interface Criterion {
    *
    * @param other the fact to compare with; if empty, {@code than} is used
    */
-  record NumberIs(String fact, How how, long than, Optional<String> other, String label)
+  record NumberIs(String fact, Operator how, long than, Optional<String> other, String label)
       implements Criterion {
     /** The comparison operator. */
-    public enum How {
+    public enum Operator {
       MORE_THAN("more than"),
       AT_LEAST("at least"),
       LESS_THAN("less than");
 
       private final String words;
 
-      How(String words) {
+      Operator(String words) {
         this.words = words;
       }
     }
 
     @Override
-    public Finding judge(Facts facts) {
-      Optional<Long> its = number(facts, fact);
+    public Finding evaluate(Facts facts) {
+      Optional<Long> actual = number(facts, fact);
       Optional<Long> bound = other.map(id -> number(facts, id)).orElse(Optional.of(than));
       Answer answer =
-          its.flatMap(one -> bound.map(two -> Answer.of(holds(one, two)))).orElse(Answer.NOT_KNOWN);
+          actual
+              .flatMap(value -> bound.map(later -> Answer.of(holds(value, later))))
+              .orElse(Answer.NOT_KNOWN);
       return new Finding(label, answer, List.of());
     }
 
-    private boolean holds(long one, long two) {
+    private boolean holds(long value, long bound) {
       return switch (how) {
-        case MORE_THAN -> one > two;
-        case AT_LEAST -> one >= two;
-        case LESS_THAN -> one < two;
+        case MORE_THAN -> value > bound;
+        case AT_LEAST -> value >= bound;
+        case LESS_THAN -> value < bound;
       };
     }
 
@@ -297,15 +301,15 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Stream<String> reads() {
+    public Stream<String> factIds() {
       return Stream.concat(Stream.of(fact), other.stream());
     }
 
     @Override
-    public Saying saying(Vocabulary words) {
-      String bound = other.map(words::called).orElse(Long.toString(than));
-      String asks = words.called(fact) + " is " + how.words + " " + bound;
-      return Saying.of(label.equals(asks) ? asks : label + " (" + asks + ")");
+    public RuleDescription describe(Vocabulary words) {
+      String bound = other.map(words::nameOf).orElse(Long.toString(than));
+      String asks = words.nameOf(fact) + " is " + how.words + " " + bound;
+      return RuleDescription.of(label.equals(asks) ? asks : label + " (" + asks + ")");
     }
   }
 
@@ -320,44 +324,48 @@ public sealed interface Criterion {
 
     /** Partial dates give a definite answer only if every possible date gives the same one. */
     @Override
-    public Finding judge(Facts facts) {
-      Optional<KnownDay> first = facts.of(fact).knownDay();
-      Optional<KnownDay> second = facts.of(before).knownDay();
+    public Finding evaluate(Facts facts) {
+      Optional<PartialDate> first = facts.of(fact).knownDay();
+      Optional<PartialDate> second = facts.of(before).knownDay();
       Answer answer =
-          first.flatMap(one -> second.map(two -> answer(one, two))).orElse(Answer.NOT_KNOWN);
+          first
+              .flatMap(earlier -> second.map(later -> answer(earlier, later)))
+              .orElse(Answer.NOT_KNOWN);
       return new Finding(label, answer, List.of());
     }
 
-    private Answer answer(KnownDay one, KnownDay two) {
+    private Answer answer(PartialDate earlier, PartialDate later) {
       boolean yes =
-          !one.last().isAfter(two.first()) && !one.first().isBefore(two.last().minus(count, unit));
+          !earlier.last().isAfter(later.first())
+              && !earlier.first().isBefore(later.last().minus(count, unit));
       boolean no =
-          one.first().isAfter(two.last()) || one.last().isBefore(two.first().minus(count, unit));
+          earlier.first().isAfter(later.last())
+              || earlier.last().isBefore(later.first().minus(count, unit));
       return yes ? Answer.YES : no ? Answer.NO : Answer.NOT_KNOWN;
     }
 
     @Override
-    public Stream<String> reads() {
+    public Stream<String> factIds() {
       return Stream.of(fact, before);
     }
 
     @Override
-    public Saying saying(Vocabulary words) {
+    public RuleDescription describe(Vocabulary words) {
       String asks =
           "“"
-              + words.called(fact)
+              + words.nameOf(fact)
               + "” is no more than "
-              + words(count, unit)
+              + formatPeriod(count, unit)
               + " before “"
-              + words.called(before)
+              + words.nameOf(before)
               + "”";
-      return Saying.of(label.equals(asks) ? asks : label + " (" + asks + ")");
+      return RuleDescription.of(label.equals(asks) ? asks : label + " (" + asks + ")");
     }
 
     /** Formats a period, such as "24 months". */
-    public static String words(int count, ChronoUnit unit) {
-      String one = unit.toString().toLowerCase(Locale.UK).replaceFirst("s$", "");
-      return count + " " + one + (count == 1 ? "" : "s");
+    public static String formatPeriod(int count, ChronoUnit unit) {
+      String singular = unit.toString().toLowerCase(Locale.UK).replaceFirst("s$", "");
+      return count + " " + singular + (count == 1 ? "" : "s");
     }
   }
 
@@ -382,7 +390,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Finding judge(Facts facts) {
+    public Finding evaluate(Facts facts) {
       Answer answer =
           facts.of(fact(step)) instanceof Value.Choice came
               ? Answer.of(
@@ -393,7 +401,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Stream<String> reads() {
+    public Stream<String> factIds() {
       return Stream.empty();
     }
 
@@ -403,8 +411,8 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Saying saying(Vocabulary words) {
-      return Saying.of(label);
+    public RuleDescription describe(Vocabulary words) {
+      return RuleDescription.of(label);
     }
   }
 
@@ -424,9 +432,9 @@ public sealed interface Criterion {
 
     /** Partial dates give a definite answer only if every possible date gives the same one. */
     @Override
-    public Finding judge(Facts facts) {
-      Optional<KnownDay> birth = facts.of(born).knownDay();
-      Optional<KnownDay> day = facts.of(on).knownDay();
+    public Finding evaluate(Facts facts) {
+      Optional<PartialDate> birth = facts.of(born).knownDay();
+      Optional<PartialDate> day = facts.of(on).knownDay();
       if (birth.isEmpty() || day.isEmpty()) {
         return new Finding(label, Answer.NOT_KNOWN, List.of());
       }
@@ -436,7 +444,7 @@ public sealed interface Criterion {
       return new Finding(says, answer, List.of());
     }
 
-    private Answer holds(KnownDay birth, KnownDay day) {
+    private Answer holds(PartialDate birth, PartialDate day) {
       long oldest = ChronoUnit.YEARS.between(birth.first(), day.last());
       // Assume the date is not before the birth, unless the two dates show that it must be.
       long least = ChronoUnit.YEARS.between(birth.last(), day.first());
@@ -453,20 +461,20 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Stream<String> reads() {
+    public Stream<String> factIds() {
       return Stream.of(born, on);
     }
 
     @Override
-    public Saying saying(Vocabulary words) {
-      return Saying.of(
+    public RuleDescription describe(Vocabulary words) {
+      return RuleDescription.of(
           label
               + " ("
               + years()
               + " on “"
-              + words.called(on)
+              + words.nameOf(on)
               + "”, by “"
-              + words.called(born)
+              + words.nameOf(born)
               + "”)");
     }
 
@@ -479,6 +487,6 @@ public sealed interface Criterion {
 
   /** Returns the distinct ids of the facts that it reads. */
   default Set<String> factsRead() {
-    return reads().collect(Collectors.toUnmodifiableSet());
+    return factIds().collect(Collectors.toUnmodifiableSet());
   }
 }

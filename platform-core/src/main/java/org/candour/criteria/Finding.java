@@ -32,7 +32,7 @@ public record Finding(String says, Answer answer, List<Finding> parts) {
   public String why() {
     List<Finding> deciding = deciding(answer).distinct().toList();
     return answer == Answer.NOT_KNOWN
-        ? "this is not known: " + said(deciding.stream())
+        ? "this is not known: " + joinDescriptions(deciding.stream())
         : Stream.of(
                 clause("this is so: ", deciding, Answer.YES),
                 clause("this is not so: ", deciding, Answer.NO))
@@ -40,13 +40,13 @@ public record Finding(String says, Answer answer, List<Finding> parts) {
             .collect(Collectors.joining(", and "));
   }
 
-  private static Optional<String> clause(String begins, List<Finding> deciding, Answer answer) {
-    return Optional.of(said(deciding.stream().filter(f -> f.answer == answer)))
+  private static Optional<String> clause(String prefix, List<Finding> deciding, Answer answer) {
+    return Optional.of(joinDescriptions(deciding.stream().filter(f -> f.answer == answer)))
         .filter(words -> !words.isEmpty())
-        .map(begins::concat);
+        .map(prefix::concat);
   }
 
-  private static String said(Stream<Finding> leaves) {
+  private static String joinDescriptions(Stream<Finding> leaves) {
     return leaves.map(Finding::says).collect(Collectors.joining("; "));
   }
 
@@ -59,6 +59,8 @@ public record Finding(String says, Answer answer, List<Finding> parts) {
       return Stream.empty();
     }
     Answer below = says.equals(NONE) ? wanted.not() : wanted;
-    return parts.isEmpty() ? Stream.of(this) : parts.stream().flatMap(p -> p.deciding(below));
+    return parts.isEmpty()
+        ? Stream.of(this)
+        : parts.stream().flatMap(finding -> finding.deciding(below));
   }
 }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.time.KnownDay;
-import org.candour.time.When;
+import org.candour.time.EventTime;
+import org.candour.time.PartialDate;
 
 /** The value of a fact or answer. */
 public sealed interface Value {
@@ -39,7 +39,7 @@ public sealed interface Value {
   }
 
   /** A date or an instant. */
-  record Moment(When when) implements Value {
+  record Moment(EventTime when) implements Value {
     @Override
     public String words() {
       return when.words();
@@ -52,30 +52,30 @@ public sealed interface Value {
 
     /** Rejects an implausible year or an invalid month. */
     public Partly {
-      if (!When.mayBeGiven(year)) {
+      if (!EventTime.isValidInputYear(year)) {
         throw new IllegalArgumentException("Nobody can mean that year");
       }
       month.ifPresent(Month::of);
     }
 
     /** Parses {@code 2019-03} or {@code 2019}. Returns empty for anything else. */
-    public static Optional<Value> read(String text) {
+    public static Optional<Value> parse(String text) {
       Matcher parts = ISO.matcher(text);
-      if (!parts.matches() || !When.mayBeGiven(Integer.parseInt(parts.group(1)))) {
+      if (!parts.matches() || !EventTime.isValidInputYear(Integer.parseInt(parts.group(1)))) {
         return Optional.empty();
       }
       Optional<Integer> month = Optional.ofNullable(parts.group(2)).map(Integer::parseInt);
       return Optional.of(new Partly(Integer.parseInt(parts.group(1)), month));
     }
 
-    /** Formats the date as {@link #read} parses it. */
-    public String written() {
+    /** Formats the date as {@link #parse} parses it. */
+    public String toIsoString() {
       return year + month.map(m -> (m < 10 ? "-0" : "-") + m).orElse("");
     }
 
     /** Returns the range of possible days. */
-    KnownDay days() {
-      return KnownDay.in(year, month);
+    PartialDate days() {
+      return PartialDate.in(year, month);
     }
 
     @Override
@@ -163,14 +163,14 @@ public sealed interface Value {
   }
 
   /** Returns the date or instant, if this value is one. */
-  default Optional<When> moment() {
+  default Optional<EventTime> moment() {
     return open() instanceof Moment m ? Optional.of(m.when()) : Optional.empty();
   }
 
   /** Returns the range of possible days of a full or partial date, or empty for any other value. */
-  default Optional<KnownDay> knownDay() {
+  default Optional<PartialDate> knownDay() {
     return open() instanceof Partly part
         ? Optional.of(part.days())
-        : moment().map(when -> KnownDay.of(when.day()));
+        : moment().map(when -> PartialDate.of(when.day()));
   }
 }

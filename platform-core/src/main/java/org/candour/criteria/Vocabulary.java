@@ -5,8 +5,8 @@ import java.util.Set;
 /** Supplies the display names of facts and their values. */
 public interface Vocabulary {
   /** Returns a fact's display name. */
-  String called(String fact);
+  String nameOf(String fact);
 
   /** Describes a fact with the values required of it, such as "Abuse: “known” or “suspected”". */
-  String asks(String fact, Set<String> oneOf);
+  String describeCondition(String fact, Set<String> oneOf);
 }

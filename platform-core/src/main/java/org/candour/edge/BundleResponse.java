@@ -12,7 +12,8 @@ public final class BundleResponse {
   /** The zip file, built while it is sent. */
   public static Response of(Bundle bundle) {
     return Response.ok((StreamingOutput) bundle::writeTo, Bundle.TYPE)
-        .header(HttpHeaders.CONTENT_DISPOSITION, FileAnswer.disposition(bundle.fileName()))
+        .header(
+            HttpHeaders.CONTENT_DISPOSITION, FileDownloadResponse.disposition(bundle.fileName()))
         .header("X-Content-Type-Options", "nosniff")
         .header(HttpHeaders.CACHE_CONTROL, "no-store")
         .build();

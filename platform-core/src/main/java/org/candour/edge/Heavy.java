@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks an endpoint whose memory or CPU use grows with the size of a case, so that it runs inside
- * the {@link Bulkhead}. An endpoint with a {@linkplain Pace#isHeavy heavy pace} needs no mark.
+ * the {@link Bulkhead}. An endpoint with a {@linkplain RateLimit#isHeavy heavy pace} needs no mark.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -18,14 +18,14 @@ import java.util.logging.Logger;
 @ApplicationScoped
 public class RejectionLog {
   private static final Logger LOG = Logger.getLogger(RejectionLog.class.getName());
-  private static final Duration QUIET = Duration.ofMinutes(1);
+  private static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
 
   private final InstantSource clock;
-  private final Map<Rejection, Seen> seen = new EnumMap<>(Rejection.class);
+  private final Map<Rejection, Counter> counters = new EnumMap<>(Rejection.class);
 
-  private static final class Seen {
-    private Instant said = Instant.MIN;
-    private long unsaid;
+  private static final class Counter {
+    private Instant lastLogged = Instant.MIN;
+    private long unlogged;
   }
 
   /** Required by CDI for its client proxy. */
@@ -39,26 +39,26 @@ public class RejectionLog {
   }
 
   /** Records a rejection. */
-  public void turnedAway(Rejection what) {
+  public void recordRejection(Rejection what) {
     line(what).ifPresent(LOG::warning);
   }
 
   /** Returns the line to log, or empty if one of this kind was logged less than a minute ago. */
   synchronized Optional<String> line(Rejection what) {
-    Seen its = seen.computeIfAbsent(what, sort -> new Seen());
+    Counter counter = counters.computeIfAbsent(what, sort -> new Counter());
     Instant now = clock.instant();
-    its.unsaid++;
-    if (now.isBefore(next(its.said))) {
+    counter.unlogged++;
+    if (now.isBefore(next(counter.lastLogged))) {
       return Optional.empty();
     }
-    long times = its.unsaid;
-    its.unsaid = 0;
-    its.said = now;
+    long times = counter.unlogged;
+    counter.unlogged = 0;
+    counter.lastLogged = now;
     return Optional.of(
         what.words() + (times == 1 ? "." : ": " + times + " times since the last such line."));
   }
 
-  private static Instant next(Instant said) {
-    return said.equals(Instant.MIN) ? said : said.plus(QUIET);
+  private static Instant next(Instant lastLogged) {
+    return lastLogged.equals(Instant.MIN) ? lastLogged : lastLogged.plus(MIN_INTERVAL);
   }
 }

@@ -12,10 +12,10 @@ public final class RequestId {
   /** The response header that carries the id. */
   public static final String HEADER = "X-Request-Id";
 
-  private static final String NAMED = "request ";
+  private static final String THREAD_PREFIX = "request ";
 
   /** Easy to read aloud: no vowels, which could form words, and no look-alike characters. */
-  private static final String SIGNS = "23456789bcdfghjkmnpqrstvwxz";
+  private static final String ALPHABET = "23456789bcdfghjkmnpqrstvwxz";
 
   private static final int LENGTH = 8;
 
@@ -23,22 +23,24 @@ public final class RequestId {
 
   /** Generates a random id. */
   public static String next() {
-    ThreadLocalRandom chance = ThreadLocalRandom.current();
+    ThreadLocalRandom random = ThreadLocalRandom.current();
     StringBuilder id = new StringBuilder(LENGTH);
     while (id.length() < LENGTH) {
-      id.append(SIGNS.charAt(chance.nextInt(SIGNS.length())));
+      id.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
     }
     return id.toString();
   }
 
   /** Returns the name for the thread that handles the request. */
-  public static String threadOf(String id) {
-    return NAMED + id;
+  public static String threadName(String id) {
+    return THREAD_PREFIX + id;
   }
 
   /** Returns the id of the request that this thread is handling, or empty in background work. */
   public static Optional<String> current() {
     String name = Thread.currentThread().getName();
-    return name.startsWith(NAMED) ? Optional.of(name.substring(NAMED.length())) : Optional.empty();
+    return name.startsWith(THREAD_PREFIX)
+        ? Optional.of(name.substring(THREAD_PREFIX.length()))
+        : Optional.empty();
   }
 }

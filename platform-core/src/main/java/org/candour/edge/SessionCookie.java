@@ -12,7 +12,7 @@ import org.candour.casework.secret.Secret;
  * server enforces expiry, and uses the cookie to identify the owner of a form submitted too late.
  */
 public final class SessionCookie {
-  private static final PublicAddress ADDRESS = PublicAddress.ofThisService();
+  private static final PublicUrl ADDRESS = PublicUrl.fromConfig();
   private static final String NAME = ADDRESS.cookieName("candour");
 
   private SessionCookie() {}
@@ -24,7 +24,7 @@ public final class SessionCookie {
 
   /** Returns the full value of the {@code Set-Cookie} header for a session. */
   public static String of(Secret secret) {
-    return NAME + "=" + secret.words() + ADDRESS.cookieAttributes("Lax");
+    return NAME + "=" + secret.value() + ADDRESS.cookieAttributes("Lax");
   }
 
   /** Returns the value of the request's first cookie with this name. */

@@ -27,12 +27,13 @@ public final class Chronology {
   public static final String EVENT = "event";
   public static final String MEANING = "meaning";
 
-  private static final Pattern CLOCK = Pattern.compile("([01]?[0-9]|2[0-3])[:.]([0-5][0-9])\\b.*");
+  private static final Pattern TIME_PATTERN =
+      Pattern.compile("([01]?[0-9]|2[0-3])[:.]([0-5][0-9])\\b.*");
 
   private Chronology() {}
 
   /** Returns the default columns, used when the policy defines none. */
-  public static Map<String, String> usual() {
+  public static Map<String, String> defaultColumns() {
     Map<String, String> columns = new LinkedHashMap<>();
     columns.put(DAY, "Date");
     columns.put(TIME, "Time");
@@ -69,18 +70,18 @@ public final class Chronology {
         Optional.empty());
   }
 
-  private static List<Part> parts(Map<String, String> columns) {
+  private static List<GroupSubfield> parts(Map<String, String> columns) {
     Map<String, String> all = new LinkedHashMap<>();
     for (String needed : List.of(DAY, EVENT)) {
       if (!columns.containsKey(needed)) {
-        all.put(needed, usual().getOrDefault(needed, needed));
+        all.put(needed, defaultColumns().getOrDefault(needed, needed));
       }
     }
     all.putAll(columns);
-    return all.entrySet().stream().map(one -> part(one.getKey(), one.getValue())).toList();
+    return all.entrySet().stream().map(column -> part(column.getKey(), column.getValue())).toList();
   }
 
-  private static Part part(String id, String name) {
+  private static GroupSubfield part(String id, String name) {
     FieldKind kind =
         switch (id) {
           case DAY -> FieldKind.DAY;
@@ -88,7 +89,7 @@ public final class Chronology {
           default -> FieldKind.NARRATIVE;
         };
     Field field = new Field(id, name, Optional.empty(), kind, List.of(), true);
-    return new Part(field, id.equals(DAY) || id.equals(EVENT));
+    return new GroupSubfield(field, id.equals(DAY) || id.equals(EVENT));
   }
 
   /** Returns the earliest possible date of an entry, or empty if unknown. */
@@ -99,7 +100,7 @@ public final class Chronology {
   /** Returns the entry's time of day if its time column starts with one, such as 14:35. */
   public static Optional<LocalTime> time(Map<String, Value> entry) {
     Matcher clock =
-        CLOCK.matcher(Optional.ofNullable(entry.get(TIME)).map(Value::words).orElse(""));
+        TIME_PATTERN.matcher(Optional.ofNullable(entry.get(TIME)).map(Value::words).orElse(""));
     return clock.matches()
         ? Optional.of(
             LocalTime.of(Integer.parseInt(clock.group(1)), Integer.parseInt(clock.group(2))))
@@ -111,27 +112,27 @@ public final class Chronology {
    * entries come last.
    */
   public static final Comparator<Map<String, Value>> IN_ORDER =
-      Comparator.<Map<String, Value>, LocalDate>comparing(its -> day(its).orElse(LocalDate.MAX))
-          .thenComparing(its -> time(its).orElse(LocalTime.MIN));
+      Comparator.<Map<String, Value>, LocalDate>comparing(entry -> day(entry).orElse(LocalDate.MAX))
+          .thenComparing(entry -> time(entry).orElse(LocalTime.MIN));
 
   /** Sorts the entries chronologically. The sort is stable. */
-  public static Value.Rows inOrder(List<Map<String, Value>> entries) {
+  public static Value.Rows sorted(List<Map<String, Value>> entries) {
     List<Map<String, Value>> all = new ArrayList<>(entries);
     all.sort(IN_ORDER);
     return new Value.Rows(all);
   }
 
   /** Summarises the entries as a count and date range, since the full list could fill pages. */
-  static String words(Value.Rows entries) {
+  static String summary(Value.Rows entries) {
     String many =
         entries.rows().size() == 1
             ? "1 entry"
             : String.format(Locale.UK, "%,d entries", entries.rows().size());
     List<String> days =
         entries.rows().stream()
-            .filter(its -> day(its).isPresent())
+            .filter(entry -> day(entry).isPresent())
             .sorted(IN_ORDER)
-            .flatMap(its -> Optional.ofNullable(its.get(DAY)).map(Value::words).stream())
+            .flatMap(entry -> Optional.ofNullable(entry.get(DAY)).map(Value::words).stream())
             .toList();
     if (days.isEmpty()) {
       return many;

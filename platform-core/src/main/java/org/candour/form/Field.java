@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.criteria.Value;
 import org.candour.rule.Reason;
-import org.candour.time.Civil;
-import org.candour.time.When;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
 
 /**
  * A typed question on a form, or a fact of a case.
@@ -32,7 +32,7 @@ public record Field(
     boolean personal,
     Optional<String> none,
     boolean open,
-    List<Part> parts,
+    List<GroupSubfield> parts,
     boolean ahead,
     int most,
     Optional<String> notBefore) {
@@ -72,14 +72,14 @@ public record Field(
       boolean personal,
       Optional<String> none,
       boolean open,
-      List<Part> parts,
+      List<GroupSubfield> parts,
       boolean ahead) {
     this(
         id, label, hint, kind, options, personal, none, open, parts, ahead, MOST, Optional.empty());
   }
 
   /** Returns a copy that allows future dates. */
-  public Field lyingAhead() {
+  public Field allowingFuture() {
     return new Field(
         id, label, hint, kind, options, personal, none, open, parts, true, most, notBefore);
   }
@@ -91,11 +91,11 @@ public record Field(
   }
 
   /** Returns a copy with this text appended to the hint. */
-  public Field hinting(String words) {
+  public Field withHint(String words) {
     return new Field(
         id,
         label,
-        Optional.of(hint.map(its -> its + " ").orElse("") + words),
+        Optional.of(hint.map(existingHint -> existingHint + " ").orElse("") + words),
         kind,
         options,
         personal,
@@ -125,13 +125,13 @@ public record Field(
   }
 
   /** Rejects a date in the future unless the field allows one. Empty if the value is valid. */
-  public Optional<Reason> stillToCome(Value value, Instant now) {
+  public Optional<Reason> validateNotInFuture(Value value, Instant now) {
     return ahead
         ? Optional.empty()
         : value
             .moment()
-            .map(When::start)
-            .or(() -> value.knownDay().map(day -> Civil.startOf(day.first())))
+            .map(EventTime::start)
+            .or(() -> value.knownDay().map(day -> LondonTime.startOf(day.first())))
             .filter(earliest -> earliest.isAfter(now))
             .map(
                 later ->
@@ -142,87 +142,87 @@ public record Field(
                                 + "” cannot lie in the future. You gave "
                                 + value.words()
                                 + ".")
-                        .toMend("Check the date. Leave it out while it is not known."));
+                        .withRemedy("Check the date. Leave it out while it is not known."));
   }
 
   /** Validates a value as an answer to this question. Empty if it is valid. */
-  public Optional<Reason> wrongWith(Value value) {
-    Value said = value.open();
-    if (said instanceof Value.NotKnown || said instanceof Value.Erased) {
+  public Optional<Reason> validate(Value value) {
+    Value otherValue = value.open();
+    if (otherValue instanceof Value.NotKnown || otherValue instanceof Value.Erased) {
       return Optional.empty();
     }
-    if (said instanceof Value.Nil) {
+    if (otherValue instanceof Value.Nil) {
       return none.isPresent()
           ? Optional.empty()
           : Optional.of(Reason.input(id, "“" + label + "” is not answered with “none”."));
     }
-    if (!fits(said)) {
+    if (!accepts(otherValue)) {
       return Optional.of(Reason.input(id, "“" + label + "” " + kind.asks(options)));
     }
-    return said instanceof Value.Rows rows ? wrongWith(rows) : barely(said);
+    return otherValue instanceof Value.Rows rows ? validate(rows) : rejectBareYesOrNo(otherValue);
   }
 
-  private boolean fits(Value said) {
-    return kind.takes(said)
-        && (!(said instanceof Value.Choice choice)
+  private boolean accepts(Value value) {
+    return kind.takes(value)
+        && (!(value instanceof Value.Choice choice)
             || options.stream().anyMatch(o -> o.id().equals(choice.option())));
   }
 
-  private Optional<Reason> barely(Value said) {
-    return open && said instanceof Value.Text text && OpenQuestion.bare(text.text())
+  private Optional<Reason> rejectBareYesOrNo(Value value) {
+    return open && value instanceof Value.Text text && OpenQuestion.isBareYesOrNo(text.text())
         ? Optional.of(
             Reason.input(id, "“" + label + "” takes more than yes or no.")
-                .toMend("Say what you know, in words."))
+                .withRemedy("Say what you know, in words."))
         : Optional.empty();
   }
 
-  private Optional<Reason> wrongWith(Value.Rows rows) {
+  private Optional<Reason> validate(Value.Rows rows) {
     if (rows.rows().size() > most) {
       return Optional.of(Reason.input(id, "“" + label + "” takes at most " + most + " entries."));
     }
     return IntStream.range(0, rows.rows().size())
         .boxed()
-        .flatMap(number -> wrongWith(number + 1, rows.rows().get(number)).stream())
+        .flatMap(number -> validate(number + 1, rows.rows().get(number)).stream())
         .findFirst();
   }
 
-  private Optional<Reason> wrongWith(int number, Map<String, Value> row) {
-    Optional<String> unknown = row.keySet().stream().filter(this::unasked).sorted().findFirst();
+  private Optional<Reason> validate(int number, Map<String, Value> row) {
+    Optional<String> unknown =
+        row.keySet().stream().filter(this::isUnknownPart).sorted().findFirst();
     return unknown
-        .map(part -> wrong(number, "“" + part + "” is not asked."))
-        .or(
-            () ->
-                parts.stream().flatMap(part -> wrongWith(number, part, row).stream()).findFirst());
+        .map(part -> entryError(number, "“" + part + "” is not asked."))
+        .or(() -> parts.stream().flatMap(part -> validate(number, part, row).stream()).findFirst());
   }
 
-  private boolean unasked(String part) {
-    return parts.stream().noneMatch(its -> its.field().id().equals(part));
+  private boolean isUnknownPart(String part) {
+    return parts.stream().noneMatch(groupSubfield -> groupSubfield.field().id().equals(part));
   }
 
-  private Optional<Reason> wrongWith(int number, Part part, Map<String, Value> row) {
+  private Optional<Reason> validate(int number, GroupSubfield part, Map<String, Value> row) {
     Value value = row.get(part.field().id());
-    if (value == null || blank(value)) {
+    if (value == null || isBlank(value)) {
       return part.needed()
           ? Optional.of(
-              wrong(number, "“" + part.field().label() + "” has no answer.")
-                  .toMend("Answer it, or say that it is not known."))
+              entryError(number, "“" + part.field().label() + "” has no answer.")
+                  .withRemedy("Answer it, or say that it is not known."))
           : Optional.empty();
     }
     return part.field()
-        .wrongWith(value)
+        .validate(value)
         .map(
-            its ->
-                its.remedy()
-                    .map(wrong(number, its.says())::toMend)
-                    .orElse(wrong(number, its.says())));
+            reason ->
+                reason
+                    .remedy()
+                    .map(entryError(number, reason.says())::withRemedy)
+                    .orElse(entryError(number, reason.says())));
   }
 
-  private Reason wrong(int number, String says) {
+  private Reason entryError(int number, String says) {
     return Reason.input(id, "“" + label + "”, entry " + number + ": " + says);
   }
 
   /** Returns whether the value is blank text or has no rows. */
-  static boolean blank(Value value) {
+  static boolean isBlank(Value value) {
     return (value.open() instanceof Value.Text text && text.text().isBlank())
         || (value.open() instanceof Value.Rows rows && rows.rows().isEmpty());
   }
@@ -238,15 +238,15 @@ public record Field(
 
   /** Formats a value for display, using this field's labels for choices and for "none". */
   public String words(Value value) {
-    Value said = value.open();
-    if (said instanceof Value.Choice choice) {
+    Value otherValue = value.open();
+    if (otherValue instanceof Value.Choice choice) {
       return labelOf(choice.option());
     }
-    if (said instanceof Value.Nil) {
-      return none.orElse(said.words());
+    if (otherValue instanceof Value.Nil) {
+      return none.orElse(otherValue.words());
     }
-    return said instanceof Value.Rows rows
-        ? kind == FieldKind.CHRONOLOGY ? Chronology.words(rows) : words(rows)
+    return otherValue instanceof Value.Rows rows
+        ? kind == FieldKind.CHRONOLOGY ? Chronology.summary(rows) : words(rows)
         : value.words();
   }
 
@@ -259,7 +259,7 @@ public record Field(
   /** Formats one member of a group for display. */
   public String words(Map<String, Value> row) {
     return parts.stream()
-        .map(Part::field)
+        .map(GroupSubfield::field)
         .flatMap(
             part ->
                 Optional.ofNullable(row.get(part.id()))

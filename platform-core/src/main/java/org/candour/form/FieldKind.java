@@ -48,13 +48,13 @@ public enum FieldKind {
               ? Optional.of(new Value.YesNo(text.equals("yes")))
               : Optional.empty();
       case CHOICE -> Optional.of(new Value.Choice(text));
-      case NUMBER -> whole(text);
+      case NUMBER -> parseWholeNumber(text);
       case TEXT, NARRATIVE -> Optional.of(new Value.Text(text));
       case DAY, MOMENT, GROUP, CHRONOLOGY -> Optional.empty();
     };
   }
 
-  private static Optional<Value> whole(String text) {
+  private static Optional<Value> parseWholeNumber(String text) {
     try {
       return WHOLE.matcher(text).matches()
           ? Optional.of(new Value.Whole(Long.parseLong(text)))
@@ -66,18 +66,20 @@ public enum FieldKind {
 
   boolean takes(Value value) {
     return value instanceof Value.Text text
-        ? takes == Value.Text.class && fits(text.text())
+        ? takes == Value.Text.class && isValidText(text.text())
         : takes.isInstance(value) || (this == DAY && value instanceof Value.Partly);
   }
 
-  private boolean fits(String text) {
+  private boolean isValidText(String text) {
     return this == TEXT
-        ? Typed.length(text) <= LONGEST_TEXT && text.codePoints().noneMatch(FieldKind::breaksALine)
-        : Typed.length(text) <= LONGEST_NARRATIVE && text.codePoints().noneMatch(FieldKind::unkept);
+        ? TextInput.length(text) <= LONGEST_TEXT
+            && text.codePoints().noneMatch(FieldKind::isIllegalInSingleLine)
+        : TextInput.length(text) <= LONGEST_NARRATIVE
+            && text.codePoints().noneMatch(FieldKind::isUnstorable);
   }
 
   /** Detects line breaks, control characters, unpaired surrogates and bidirectional overrides. */
-  private static boolean breaksALine(int c) {
+  private static boolean isIllegalInSingleLine(int c) {
     return switch (Character.getType(c)) {
       case Character.CONTROL,
           Character.SURROGATE,
@@ -89,7 +91,7 @@ public enum FieldKind {
   }
 
   /** Detects NUL and unpaired surrogates, which cannot be stored unchanged. */
-  private static boolean unkept(int c) {
+  private static boolean isUnstorable(int c) {
     return c == 0 || Character.getType(c) == Character.SURROGATE;
   }
 

@@ -9,7 +9,7 @@ final class OpenQuestion {
 
   private OpenQuestion() {}
 
-  static boolean bare(String text) {
+  static boolean isBareYesOrNo(String text) {
     String words = text.toLowerCase(Locale.UK).replaceAll("[^a-z]+", " ").strip();
     return BARE.contains(words);
   }

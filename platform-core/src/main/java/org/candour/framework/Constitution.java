@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.body.Agenda;
 import org.candour.body.Body;
-import org.candour.body.Programme;
+import org.candour.body.MeetingProgramme;
 import org.candour.quorum.Quorum;
 import org.candour.quorum.vote.Voting;
 import org.candour.rule.Rule;
@@ -28,8 +28,8 @@ public record Constitution(
     Optional<Rule> quorumRule,
     Voting voting,
     Optional<Rule> votingRule,
-    Map<String, Business> business,
-    List<Programme> meetings,
+    Map<String, BusinessRules> business,
+    List<MeetingProgramme> meetings,
     Agenda agenda) {
   public Constitution {
     business = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(business));
@@ -58,17 +58,17 @@ public record Constitution(
 
   /** Returns the rules for this kind of business, or the general rules if no kind is given. */
   public Constitution on(Optional<String> kind) {
-    return kind.map(business::get).map(this::by).orElse(this);
+    return kind.map(business::get).map(this::overriddenBy).orElse(this);
   }
 
-  private Constitution by(Business its) {
+  private Constitution overriddenBy(BusinessRules businessRules) {
     return new Constitution(
         body,
         chairRule,
-        its.quorum().orElse(quorum),
-        its.quorum().isPresent() ? its.quorumRule() : quorumRule,
-        its.voting().orElse(voting),
-        its.voting().isPresent() ? its.votingRule() : votingRule,
+        businessRules.quorum().orElse(quorum),
+        businessRules.quorum().isPresent() ? businessRules.quorumRule() : quorumRule,
+        businessRules.voting().orElse(voting),
+        businessRules.voting().isPresent() ? businessRules.votingRule() : votingRule,
         business,
         meetings,
         agenda);

@@ -25,18 +25,18 @@ import org.candour.body.appointment.HoldsPost;
 import org.candour.body.appointment.HoldsSeat;
 import org.candour.criteria.Facts;
 import org.candour.form.Field;
-import org.candour.pathway.Access;
-import org.candour.pathway.Anchor;
-import org.candour.pathway.Ladder;
+import org.candour.pathway.CaseAccessRules;
+import org.candour.pathway.DeadlineAnchor;
+import org.candour.pathway.EscalationPath;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
-import org.candour.pathway.ReminderLadder;
-import org.candour.pathway.Retention;
+import org.candour.pathway.RecurringDuty;
+import org.candour.pathway.ReminderSchedule;
+import org.candour.pathway.RetentionRules;
 import org.candour.pathway.ReviewType;
-import org.candour.pathway.StandingDuty;
 import org.candour.rule.Rule;
 import org.candour.tenancy.PartnershipId;
-import org.candour.time.Counting;
+import org.candour.time.CountingConvention;
 
 /**
  * One version of a partnership's policy. It is immutable once published and takes effect on a date
@@ -65,7 +65,7 @@ public record Framework(
     int version,
     LocalDate inForceFrom,
     String changes,
-    Counting counting,
+    CountingConvention counting,
     Optional<String> assumedCounting,
     String bankHolidays,
     Map<String, String> words,
@@ -74,19 +74,19 @@ public record Framework(
     Map<String, Constitution> bodies,
     Map<String, Field> facts,
     Map<String, ReviewType> reviews,
-    Map<String, Ladder> ladders,
+    Map<String, EscalationPath> ladders,
     Map<String, Rule> rules,
     Map<String, Field> appointmentAsks,
-    Map<String, StandingDuty> duties,
+    Map<String, RecurringDuty> duties,
     Map<String, Occasion> occasions,
     Map<String, Paper> papers,
     Map<String, String> tags,
-    List<Beside> beside,
+    List<AdditionalRules> beside,
     Optional<ReviewType> ofCase,
-    Access access,
+    CaseAccessRules access,
     Set<String> approving,
-    ReminderLadder reminders,
-    Retention retention) {
+    ReminderSchedule reminders,
+    RetentionRules retention) {
   public Framework {
     words = PartsById.of(words);
     agencies = PartsById.of(agencies);
@@ -112,7 +112,7 @@ public record Framework(
       int version,
       LocalDate inForceFrom,
       String changes,
-      Counting counting,
+      CountingConvention counting,
       Optional<String> assumedCounting,
       String bankHolidays,
       Map<String, String> words,
@@ -121,16 +121,16 @@ public record Framework(
       Map<String, Constitution> bodies,
       Map<String, Field> facts,
       Map<String, ReviewType> reviews,
-      Map<String, Ladder> ladders,
+      Map<String, EscalationPath> ladders,
       Map<String, Rule> rules,
       Map<String, Field> appointmentAsks,
-      Map<String, StandingDuty> duties,
+      Map<String, RecurringDuty> duties,
       Map<String, Occasion> occasions,
       Map<String, Paper> papers,
       Map<String, String> tags,
-      List<Beside> beside,
+      List<AdditionalRules> beside,
       Optional<ReviewType> ofCase,
-      Access access) {
+      CaseAccessRules access) {
     this(
         partnership,
         name,
@@ -157,8 +157,8 @@ public record Framework(
         ofCase,
         access,
         Set.of(),
-        ReminderLadder.usual(),
-        Retention.notSet());
+        ReminderSchedule.defaults(),
+        RetentionRules.notSet());
   }
 
   /** Creates a framework with no appointment questions and no duties outside reviews. */
@@ -168,7 +168,7 @@ public record Framework(
       int version,
       LocalDate inForceFrom,
       String changes,
-      Counting counting,
+      CountingConvention counting,
       Optional<String> assumedCounting,
       String bankHolidays,
       Map<String, String> words,
@@ -177,7 +177,7 @@ public record Framework(
       Map<String, Constitution> bodies,
       Map<String, Field> facts,
       Map<String, ReviewType> reviews,
-      Map<String, Ladder> ladders,
+      Map<String, EscalationPath> ladders,
       Map<String, Rule> rules) {
     this(
         partnership,
@@ -203,7 +203,7 @@ public record Framework(
         Map.of(),
         List.of(),
         Optional.empty(),
-        Access.notSet());
+        CaseAccessRules.notSet());
   }
 
   /** Returns a copy with another version number and effective date. */
@@ -262,9 +262,9 @@ public record Framework(
         .flatMap(type -> type.steps().stream())
         .flatMap(step -> step.limits().stream())
         .flatMap(limit -> limit.shape().anchors().stream())
-        .flatMap(Anchor::parts)
-        .filter(anchor -> anchor instanceof Anchor.NextMeeting next && next.anyOfIts())
-        .map(anchor -> ((Anchor.NextMeeting) anchor).body())
+        .flatMap(DeadlineAnchor::parts)
+        .filter(anchor -> anchor instanceof DeadlineAnchor.NextMeeting next && next.anyOfIts())
+        .map(anchor -> ((DeadlineAnchor.NextMeeting) anchor).body())
         .collect(Collectors.toSet());
   }
 
@@ -279,7 +279,7 @@ public record Framework(
         .or(
             () ->
                 Optional.ofNullable(
-                    PartsById.of(reviews).derived("questions", this::ofReviews).get(id)))
+                    PartsById.of(reviews).derived("questions", this::reviewQuestionsById).get(id)))
         .or(
             () ->
                 ofCase.stream()
@@ -288,7 +288,7 @@ public record Framework(
                     .findFirst());
   }
 
-  private Map<String, Field> ofReviews() {
+  private Map<String, Field> reviewQuestionsById() {
     return reviews.values().stream()
         .flatMap(ReviewType::questions)
         .collect(Collectors.toMap(Field::id, field -> field, (first, later) -> first));
@@ -299,9 +299,9 @@ public record Framework(
   }
 
   /** Returns the context needed to resolve who may act for an owner. */
-  public Owner.Seats seats(Appointments appointments, Facts facts) {
+  public Owner.ResolutionContext seats(Appointments appointments, Facts facts) {
     Map<String, Body> plain = PartsById.of(bodies).derived("plain", this::plainBodies);
-    return new Owner.Seats(register(), plain, appointments, facts, scrutinising());
+    return new Owner.ResolutionContext(register(), plain, appointments, facts, scrutinyPosts());
   }
 
   /** Returns the agencies and posts, for looking up display names. */
@@ -320,7 +320,7 @@ public record Framework(
   }
 
   /** Returns the ids of the posts that scrutinise the partnership, in framework order. */
-  public Set<String> scrutinising() {
+  public Set<String> scrutinyPosts() {
     return PartsById.of(posts).derived("scrutinising", () -> posts(Post::scrutinises));
   }
 
@@ -338,7 +338,7 @@ public record Framework(
    * else on the seat's body. If empty, the business unit appoints.
    */
   public Set<String> appointers(Holding holding) {
-    return asked(holding)
+    return eligibilityFor(holding)
         .map(Eligibility::by)
         .filter(by -> !by.isEmpty())
         .findFirst()
@@ -350,17 +350,17 @@ public record Framework(
    * Returns the ids of the declarations required for this appointment: its questions and those that
    * its exclusions depend on.
    */
-  public Set<String> declared(Holding holding) {
+  public Set<String> requiredDeclarations(Holding holding) {
     boolean deputy = holding instanceof Deputises;
     Set<String> ids = new LinkedHashSet<>();
-    Stream.concat(asked(holding), carried(holding))
+    Stream.concat(eligibilityFor(holding), inheritedEligibility(holding))
         .forEach(
             asked -> {
               ids.addAll(asked.asks());
               asked.notIf().stream()
-                  .filter(one -> deputy || !one.deputiesOnly())
+                  .filter(exclusion -> deputy || !exclusion.deputiesOnly())
                   .filter(Exclusion.Declared.class::isInstance)
-                  .flatMap(one -> ((Exclusion.Declared) one).when().reads())
+                  .flatMap(exclusion -> ((Exclusion.Declared) exclusion).when().factIds())
                   .forEach(ids::add);
             });
     return ids;
@@ -370,7 +370,7 @@ public record Framework(
    * Returns the eligibility rules of the seats that come with a post, since they also apply to its
    * holder.
    */
-  private Stream<Eligibility> carried(Holding holding) {
+  private Stream<Eligibility> inheritedEligibility(Holding holding) {
     return holding instanceof HoldsPost holds
         ? bodies.values().stream()
             .map(Constitution::body)
@@ -397,21 +397,24 @@ public record Framework(
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private Stream<Eligibility> asked(Holding holding) {
+  private Stream<Eligibility> eligibilityFor(Holding holding) {
     if (holding instanceof HoldsPost holds) {
       return Optional.ofNullable(posts.get(holds.post())).map(Post::eligibility).stream();
     }
     if (holding instanceof HoldsSeat holds) {
-      return seat(holds.body(), holds.seat());
+      return seatEligibility(holds.body(), holds.seat());
     }
-    return holding instanceof Deputises holds ? seat(holds.body(), holds.seat()) : Stream.empty();
+    return holding instanceof Deputises holds
+        ? seatEligibility(holds.body(), holds.seat())
+        : Stream.empty();
   }
 
-  private Stream<Eligibility> seat(String body, String seat) {
+  private Stream<Eligibility> seatEligibility(String body, String seat) {
     return body(body).stream()
         .flatMap(
-            its ->
+            otherBody ->
                 Stream.concat(
-                    its.seat(seat).map(Seat::eligibility).stream(), Stream.of(its.eligibility())));
+                    otherBody.seat(seat).map(Seat::eligibility).stream(),
+                    Stream.of(otherBody.eligibility())));
   }
 }

@@ -33,8 +33,8 @@ final class PartsById<T> extends AbstractMap<String, T> {
    * that value.
    */
   @SuppressWarnings("unchecked")
-  <R> R derived(String name, Supplier<R> how) {
-    return (R) derived.computeIfAbsent(name, unused -> how.get());
+  <R> R derived(String name, Supplier<R> supplier) {
+    return (R) derived.computeIfAbsent(name, unused -> supplier.get());
   }
 
   @Override

@@ -4,18 +4,18 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.candour.journal.Happening.ActionAgreed;
-import org.candour.journal.Happening.ActionAnswered;
-import org.candour.journal.Happening.ActionChanged;
-import org.candour.journal.Happening.ActionReported;
-import org.candour.journal.Happening.CaseOpened;
-import org.candour.journal.Happening.DecisionMade;
-import org.candour.journal.Happening.DisagreementSettled;
-import org.candour.journal.Happening.EndorsementGiven;
-import org.candour.journal.Happening.Recommended;
-import org.candour.journal.Happening.ReviewOpened;
-import org.candour.journal.Happening.StepDone;
-import org.candour.journal.Happening.ValuesErased;
+import org.candour.journal.JournalEvent.ActionAgreed;
+import org.candour.journal.JournalEvent.ActionAnswered;
+import org.candour.journal.JournalEvent.ActionChanged;
+import org.candour.journal.JournalEvent.ActionReported;
+import org.candour.journal.JournalEvent.CaseOpened;
+import org.candour.journal.JournalEvent.DecisionMade;
+import org.candour.journal.JournalEvent.DisagreementSettled;
+import org.candour.journal.JournalEvent.EndorsementGiven;
+import org.candour.journal.JournalEvent.Recommended;
+import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.journal.JournalEvent.StepDone;
+import org.candour.journal.JournalEvent.ValuesErased;
 
 /**
  * The categories of case change reported to API clients and webhooks. Codes are never removed, and
@@ -36,7 +36,7 @@ public enum ChangeKind {
     this.says = says;
   }
 
-  public String says() {
+  public String description() {
     return says;
   }
 
@@ -49,35 +49,35 @@ public enum ChangeKind {
    * Classifies events that were recorded together. A referral counts as one change, whatever it
    * contains.
    */
-  public static Set<ChangeKind> of(List<Happening> together) {
+  public static Set<ChangeKind> of(List<JournalEvent> events) {
     Set<ChangeKind> kinds = EnumSet.noneOf(ChangeKind.class);
-    together.forEach(what -> kinds.add(of(what)));
+    events.forEach(event -> kinds.add(of(event)));
     return kinds.contains(CASE_REFERRED) ? Set.of(CASE_REFERRED) : kinds;
   }
 
-  private static ChangeKind of(Happening what) {
-    if (what instanceof CaseOpened) {
+  private static ChangeKind of(JournalEvent event) {
+    if (event instanceof CaseOpened) {
       return CASE_REFERRED;
     }
-    if (what instanceof ReviewOpened) {
+    if (event instanceof ReviewOpened) {
       return REVIEW_OPENED;
     }
-    if (what instanceof StepDone) {
+    if (event instanceof StepDone) {
       return STEP_DONE;
     }
-    if (what instanceof ValuesErased) {
+    if (event instanceof ValuesErased) {
       return ANSWERS_ERASED;
     }
-    if (what instanceof DecisionMade
-        || what instanceof EndorsementGiven
-        || what instanceof DisagreementSettled) {
+    if (event instanceof DecisionMade
+        || event instanceof EndorsementGiven
+        || event instanceof DisagreementSettled) {
       return DECISION_MADE;
     }
-    return what instanceof Recommended
-            || what instanceof ActionAgreed
-            || what instanceof ActionChanged
-            || what instanceof ActionReported
-            || what instanceof ActionAnswered
+    return event instanceof Recommended
+            || event instanceof ActionAgreed
+            || event instanceof ActionChanged
+            || event instanceof ActionReported
+            || event instanceof ActionAnswered
         ? ACTION_CHANGED
         : CASE_CHANGED;
   }

@@ -1,4 +1,4 @@
 package org.candour.journal;
 
 /** The part of an entry that is hashed. */
-public record EntryContent(Stamp stamp, Happening what, Verdict verdict) {}
+public record EntryContent(EntryMetadata stamp, JournalEvent what, Verdict verdict) {}

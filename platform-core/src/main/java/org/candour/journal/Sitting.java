@@ -55,8 +55,8 @@ public record Sitting(
   }
 
   /** Returns whether this is a snapshot of the given agenda item. */
-  public boolean isOf(String itsBody, String itsMeeting, String itsItem) {
-    return body.equals(itsBody) && meeting.equals(itsMeeting) && item.equals(itsItem);
+  public boolean isOf(String bodyId, String meetingId, String itemId) {
+    return body.equals(bodyId) && meeting.equals(meetingId) && item.equals(itemId);
   }
 
   /** Returns the chair's attendance, once for each seat they occupy. Empty if they stood aside. */

@@ -10,7 +10,7 @@ import org.candour.criteria.Finding;
  * @param criteria the result of every sub-condition at that time, by rule id. It omits the values,
  *     so it survives erasure
  */
-public record Verdict(boolean effective, List<Mark> marks, Map<String, Finding> criteria) {
+public record Verdict(boolean effective, List<EntryFlag> marks, Map<String, Finding> criteria) {
   public Verdict {
     marks = List.copyOf(marks);
     criteria = Map.copyOf(criteria);

@@ -7,7 +7,8 @@ package org.candour.operating;
  * @param template the framework template to start from
  * @param first the first administrator
  */
-public record NewPartnership(String name, String region, String template, FirstRunner first) {
+public record NewPartnership(
+    String name, String region, String template, FirstAdministrator first) {
 
   /**
    * A partnership's first administrator, who appoints all other users.
@@ -15,5 +16,5 @@ public record NewPartnership(String name, String region, String template, FirstR
    * @param agency their employer
    * @param post their post in the business unit
    */
-  public record FirstRunner(String name, String agency, String post) {}
+  public record FirstAdministrator(String name, String agency, String post) {}
 }

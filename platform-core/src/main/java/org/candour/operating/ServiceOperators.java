@@ -26,11 +26,13 @@ public class ServiceOperators {
   public ServiceOperators(List<String> named) {
     this.people =
         named.stream()
-            .flatMap(one -> PersonId.of(one.strip()).stream()) // an invalid id can never sign in
+            .flatMap(
+                signInId ->
+                    PersonId.of(signInId.strip()).stream()) // an invalid id can never sign in
             .collect(Collectors.toUnmodifiableSet());
   }
 
-  public boolean include(PersonId person) {
+  public boolean contains(PersonId person) {
     return people.contains(person);
   }
 }

@@ -16,7 +16,7 @@ public record EndorsementOutcome(
     String id,
     String label,
     Effect effect,
-    Sequel sequel,
+    OutcomeEffect sequel,
     Set<String> rulesOut,
     Optional<String> instead,
     boolean restStands) {
@@ -26,7 +26,7 @@ public record EndorsementOutcome(
 
   /** Creates an outcome that passes or returns the decision without replacing it. */
   public EndorsementOutcome(
-      String id, String label, Effect effect, Sequel sequel, Set<String> rulesOut) {
+      String id, String label, Effect effect, OutcomeEffect sequel, Set<String> rulesOut) {
     this(id, label, effect, sequel, rulesOut, Optional.empty(), false);
   }
 

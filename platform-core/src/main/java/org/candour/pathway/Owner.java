@@ -11,7 +11,7 @@ import org.candour.body.Agency;
 import org.candour.body.Body;
 import org.candour.body.Chair;
 import org.candour.body.Register;
-import org.candour.body.Seating;
+import org.candour.body.SeatResolver;
 import org.candour.body.appointment.Appointments;
 import org.candour.criteria.Facts;
 import org.candour.tenancy.PersonId;
@@ -35,14 +35,14 @@ public sealed interface Owner {
   String code();
 
   /** Returns whether the person may act for this owner on that day. */
-  boolean isHeldBy(PersonId person, LocalDate day, Seats in);
+  boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in);
 
   /**
    * The context needed to resolve who may act for an owner.
    *
    * @param scrutinising the ids of the scrutiny posts
    */
-  record Seats(
+  record ResolutionContext(
       Register register,
       Map<String, Body> bodies,
       Appointments appointments,
@@ -50,8 +50,8 @@ public sealed interface Owner {
       Set<String> scrutinising) {
 
     /** Returns a copy with these scrutiny posts. */
-    public Seats scrutinisedBy(Set<String> posts) {
-      return new Seats(register, bodies, appointments, facts, posts);
+    public ResolutionContext scrutinisedBy(Set<String> posts) {
+      return new ResolutionContext(register, bodies, appointments, facts, posts);
     }
 
     /**
@@ -77,7 +77,7 @@ public sealed interface Owner {
     }
 
     @Override
-    public boolean isHeldBy(PersonId person, LocalDate day, Seats in) {
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
       return in.register().agencies().stream()
           .anyMatch(a -> a.tags().contains(tag) && in.worksFor(person, day, a.id()));
     }
@@ -96,7 +96,7 @@ public sealed interface Owner {
     }
 
     @Override
-    public boolean isHeldBy(PersonId person, LocalDate day, Seats in) {
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
       return in.worksFor(person, day, agency);
     }
   }
@@ -114,7 +114,7 @@ public sealed interface Owner {
     }
 
     @Override
-    public boolean isHeldBy(PersonId person, LocalDate day, Seats in) {
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
       return in.appointments().postsOf(person, day).contains(post);
     }
   }
@@ -132,10 +132,10 @@ public sealed interface Owner {
     }
 
     @Override
-    public boolean isHeldBy(PersonId person, LocalDate day, Seats in) {
-      Body its = in.bodies().get(body);
-      return its != null
-          && new Seating(in.register(), its, in.appointments())
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      Body otherBody = in.bodies().get(body);
+      return otherBody != null
+          && new SeatResolver(in.register(), otherBody, in.appointments())
               .of(person, name, day, in.facts())
               .seated();
     }
@@ -154,25 +154,27 @@ public sealed interface Owner {
     }
 
     @Override
-    public boolean isHeldBy(PersonId person, LocalDate day, Seats in) {
-      Body its = in.bodies().get(body);
-      return its != null
-          && chairs(its, its.chair().chair(in.facts(), day, in.register()), person, day, in);
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      Body otherBody = in.bodies().get(body);
+      return otherBody != null
+          && chairs(
+              otherBody, otherBody.chair().chair(in.facts(), day, in.register()), person, day, in);
     }
   }
 
-  private static boolean chairs(Body body, Chair chair, PersonId person, LocalDate day, Seats in) {
+  private static boolean chairs(
+      Body body, Chair chair, PersonId person, LocalDate day, ResolutionContext in) {
     return chair.posts().stream().anyMatch(in.appointments().postsOf(person, day)::contains)
         || chair.agency().map(a -> sitsFor(a, body, person, day, in)).orElse(false);
   }
 
   /** Where agencies chair in rotation, the chair is one of that agency's members with a voice. */
   private static boolean sitsFor(
-      String agency, Body body, PersonId person, LocalDate day, Seats in) {
+      String agency, Body body, PersonId person, LocalDate day, ResolutionContext in) {
     return in.worksFor(person, day, agency)
-        && new Seating(in.register(), body, in.appointments())
+        && new SeatResolver(in.register(), body, in.appointments())
             .of(person, person.value(), day, in.facts()).offers().stream()
-                .anyMatch(offer -> offer.seat().hasAVoice());
+                .anyMatch(offer -> offer.seat().countsOrVotes());
   }
 
   /** A set of agencies that each owe their own response. */
@@ -199,7 +201,7 @@ public sealed interface Owner {
     }
 
     @Override
-    public boolean isHeldBy(PersonId person, LocalDate day, Seats in) {
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
       return !in.appointments().agenciesOf(person, day).isEmpty();
     }
   }
@@ -229,7 +231,7 @@ public sealed interface Owner {
     }
 
     @Override
-    public boolean isHeldBy(PersonId person, LocalDate day, Seats in) {
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
       return asked(Set.of(), in.register()).stream()
           .anyMatch(agency -> in.worksFor(person, day, agency));
     }
@@ -248,7 +250,7 @@ public sealed interface Owner {
     }
 
     @Override
-    public boolean isHeldBy(PersonId person, LocalDate day, Seats in) {
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
       return false;
     }
   }
@@ -266,7 +268,7 @@ public sealed interface Owner {
     }
 
     @Override
-    public boolean isHeldBy(PersonId person, LocalDate day, Seats in) {
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
       return false;
     }
   }

@@ -3,8 +3,8 @@ package org.candour.pathway;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.candour.form.Ask;
 import org.candour.form.Field;
+import org.candour.form.PathwayQuestion;
 import org.candour.rule.Rule;
 
 /**
@@ -55,7 +55,7 @@ public record Paper(
   public record Merge(String question, String by) {}
 
   /** Returns the name of a source step as used in a sentence. */
-  public static String said(String step, ReviewType type) {
+  public static String sourceName(String step, ReviewType type) {
     return step.equals(REFERRAL)
         ? "the referral"
         : "“" + type.step(step).map(Step::name).orElse(step) + "”";
@@ -64,18 +64,18 @@ public record Paper(
   /**
    * Returns the field whose entries are merged, as defined by the first source step that asks it.
    */
-  public Optional<Field> merged(ReviewType type) {
+  public Optional<Field> mergedField(ReviewType type) {
     return merges.flatMap(
         merge ->
             drawnFrom.stream()
                 .flatMap(step -> asks(step, type).stream())
-                .map(Ask::field)
+                .map(PathwayQuestion::field)
                 .filter(field -> field.id().equals(merge.question()) && !field.parts().isEmpty())
                 .findFirst());
   }
 
   /** Returns the questions of a source step. */
-  public static List<Ask> asks(String step, ReviewType type) {
+  public static List<PathwayQuestion> asks(String step, ReviewType type) {
     return step.equals(REFERRAL)
         ? type.referral().asks()
         : type.step(step).map(Step::asks).orElse(List.of());

@@ -12,7 +12,8 @@ import org.candour.rule.Rule;
  * @param onlyWhen the cases it applies to; empty means all
  * @param moves the forbidden steps or outcomes; if empty, the prohibition is only displayed
  */
-public record Prohibition(Rule rule, String name, Optional<Criterion> onlyWhen, List<Move> moves) {
+public record Prohibition(
+    Rule rule, String name, Optional<Criterion> onlyWhen, List<StepMatcher> moves) {
   public Prohibition {
     moves = List.copyOf(moves);
   }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.criteria.Criterion;
-import org.candour.form.Ask;
 import org.candour.form.Field;
+import org.candour.form.PathwayQuestion;
 import org.candour.rule.Rule;
 
 /**
@@ -29,14 +29,14 @@ public record ReviewType(
     String concept,
     Rule rule,
     Optional<Criterion> onlyWhen,
-    List<CriteriaTest> tests,
+    List<WeightedCriterion> tests,
     Referral referral,
     List<Step> steps,
     List<Prohibition> prohibits,
     Optional<LocalDate> until,
     Map<String, Set<String>> blind,
     Optional<String> otherwise,
-    Map<String, StepMails> mails) {
+    Map<String, StepMailSettings> mails) {
   public ReviewType {
     tests = List.copyOf(tests);
     steps = StepList.of(steps);
@@ -52,7 +52,7 @@ public record ReviewType(
       String concept,
       Rule rule,
       Optional<Criterion> onlyWhen,
-      List<CriteriaTest> tests,
+      List<WeightedCriterion> tests,
       Referral referral,
       List<Step> steps,
       List<Prohibition> prohibits,
@@ -71,7 +71,7 @@ public record ReviewType(
       String concept,
       Rule rule,
       Optional<Criterion> onlyWhen,
-      List<CriteriaTest> tests,
+      List<WeightedCriterion> tests,
       Referral referral,
       List<Step> steps) {
     this(
@@ -103,7 +103,7 @@ public record ReviewType(
   }
 
   /** Creates the case's own pathway with step-specific email settings. */
-  public static ReviewType ofCase(List<Step> duties, Map<String, StepMails> mails) {
+  public static ReviewType ofCase(List<Step> duties, Map<String, StepMailSettings> mails) {
     Rule rule = duties.get(0).rule();
     return new ReviewType(
         OF_CASE,
@@ -144,8 +144,8 @@ public record ReviewType(
    * Returns the deadlines implied by later steps' "not before" limits, each counted back from the
    * later step's planned date.
    */
-  public List<TimeLimit> countedBack(String step) {
-    return StepList.of(steps).countedBack(step);
+  public List<TimeLimit> impliedLimits(String step) {
+    return StepList.of(steps).impliedLimits(step);
   }
 
   /** Returns whether any time limit is counted from this step's planned date. */
@@ -157,12 +157,12 @@ public record ReviewType(
   public Stream<Field> questions() {
     return Stream.concat(
             referral.asks().stream(), steps.stream().flatMap(step -> step.asks().stream()))
-        .map(Ask::field);
+        .map(PathwayQuestion::field);
   }
 
   /** Returns a step's email settings, or the defaults. */
-  public StepMails mails(String step) {
-    return mails.getOrDefault(step, StepMails.usual());
+  public StepMailSettings mails(String step) {
+    return mails.getOrDefault(step, StepMailSettings.defaults());
   }
 
   public Optional<Step> step(String step) {
@@ -182,7 +182,11 @@ public record ReviewType(
    * @param asks the questions about the referral itself
    */
   public record Referral(
-      Rule rule, List<Owner> by, Set<String> facts, List<Ask> asks, Optional<Rule> reasonRule) {
+      Rule rule,
+      List<Owner> by,
+      Set<String> facts,
+      List<PathwayQuestion> asks,
+      Optional<Rule> reasonRule) {
     public Referral {
       by = List.copyOf(by);
       asks = List.copyOf(asks);

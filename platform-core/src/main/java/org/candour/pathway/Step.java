@@ -8,8 +8,8 @@ import org.candour.criteria.Answer;
 import org.candour.criteria.Criterion;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Finding;
-import org.candour.form.Ask;
 import org.candour.form.Option;
+import org.candour.form.PathwayQuestion;
 import org.candour.rule.Rule;
 
 /** One step of a review's pathway. */
@@ -23,7 +23,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   Rule rule();
 
   /** Returns the conditions under which the step applies and can begin. */
-  Guard guard();
+  StepGuard guard();
 
   /** Returns the time limits, each with its own rule. */
   List<TimeLimit> limits();
@@ -32,16 +32,16 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   Owner owner();
 
   /** Returns the questions asked on completion. */
-  List<Ask> asks();
+  List<PathwayQuestion> asks();
 
   /** Returns the effect of this outcome on the review, apart from enabling later steps. */
-  default Sequel sequel(String outcome) {
-    if (this instanceof Decision its) {
-      return its.option(outcome).map(Choice::sequel).orElse(Sequel.none());
+  default OutcomeEffect sequel(String outcome) {
+    if (this instanceof Decision decision) {
+      return decision.option(outcome).map(DecisionOption::sequel).orElse(OutcomeEffect.none());
     }
-    return this instanceof Endorsement its
-        ? its.outcome(outcome).map(EndorsementOutcome::sequel).orElse(Sequel.none())
-        : Sequel.none();
+    return this instanceof Endorsement endorsement
+        ? endorsement.outcome(outcome).map(EndorsementOutcome::sequel).orElse(OutcomeEffect.none())
+        : OutcomeEffect.none();
   }
 
   /**
@@ -61,11 +61,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
 
   /** Returns whether any outcome ends the review. */
   default boolean mayClose() {
-    if (this instanceof Decision its) {
-      return its.options().stream().anyMatch(o -> o.sequel().closes());
+    if (this instanceof Decision decision) {
+      return decision.options().stream().anyMatch(o -> o.sequel().closes());
     }
-    return this instanceof Endorsement its
-        && its.outcomes().stream().anyMatch(o -> o.sequel().closes());
+    return this instanceof Endorsement endorsement
+        && endorsement.outcomes().stream().anyMatch(o -> o.sequel().closes());
   }
 
   /** Returns the conditions that restrict individual parts of the step to certain cases. */
@@ -73,16 +73,18 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     return Stream.of(
             limits().stream().flatMap(limit -> limit.onlyWhen().stream()),
             guard().reasons().stream().flatMap(reason -> reason.onlyWhen().stream()),
-            this instanceof Decision its ? its.businessWhen().stream() : Stream.<Criterion>empty())
+            this instanceof Decision decision
+                ? decision.businessWhen().stream()
+                : Stream.<Criterion>empty())
         .flatMap(conditions -> conditions);
   }
 
   /** Returns the step's recurrence, if any. */
-  default Optional<Shape.Again> again() {
+  default Optional<TimeLimitShape.Again> again() {
     return limits().stream()
         .map(TimeLimit::shape)
-        .filter(Shape.Again.class::isInstance)
-        .map(Shape.Again.class::cast)
+        .filter(TimeLimitShape.Again.class::isInstance)
+        .map(TimeLimitShape.Again.class::cast)
         .findFirst();
   }
 
@@ -102,10 +104,10 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       String id,
       String name,
       Rule rule,
-      Guard guard,
+      StepGuard guard,
       List<TimeLimit> limits,
       Owner owner,
-      List<Ask> asks,
+      List<PathwayQuestion> asks,
       List<Option> answers,
       List<Owner> tells,
       boolean byReferral,
@@ -115,7 +117,10 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     public Obligation {
       limits = List.copyOf(limits);
       answers = List.copyOf(answers);
-      asks = owner instanceof Owner.ByAgency ? WhatIsKnown.askedWith(asks, answers) : asks;
+      asks =
+          owner instanceof Owner.ByAgency
+              ? DefaultReturnQuestion.addIfMissing(asks, answers)
+              : asks;
       asks = List.copyOf(asks);
       tells = List.copyOf(tells);
       involving = Set.copyOf(involving);
@@ -130,7 +135,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
      * Returns whether this response is complete by itself: it is not the first option, which
      * supplies the requested information, and no mandatory question applies to it.
      */
-    public boolean saysItAll(String answer) {
+    public boolean needsNoDetails(String answer) {
       return !answers.get(0).id().equals(answer)
           && asks.stream()
               .filter(ask -> ask.rule().isPresent())
@@ -142,10 +147,10 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         String id,
         String name,
         Rule rule,
-        Guard guard,
+        StepGuard guard,
         List<TimeLimit> limits,
         Owner owner,
-        List<Ask> asks,
+        List<PathwayQuestion> asks,
         List<Option> answers,
         List<Owner> tells,
         boolean byReferral,
@@ -159,10 +164,10 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         String id,
         String name,
         Rule rule,
-        Guard guard,
+        StepGuard guard,
         List<TimeLimit> limits,
         Owner owner,
-        List<Ask> asks,
+        List<PathwayQuestion> asks,
         List<Option> answers,
         List<Owner> tells) {
       this(id, name, rule, guard, limits, owner, asks, answers, tells, false, Set.of());
@@ -181,11 +186,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       String id,
       String name,
       Rule rule,
-      Guard guard,
+      StepGuard guard,
       List<TimeLimit> limits,
       Owner owner,
-      List<Ask> asks,
-      List<Choice> options,
+      List<PathwayQuestion> asks,
+      List<DecisionOption> options,
       Optional<String> ladder,
       boolean recommends,
       Optional<String> business,
@@ -202,11 +207,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         String id,
         String name,
         Rule rule,
-        Guard guard,
+        StepGuard guard,
         List<TimeLimit> limits,
         Owner owner,
-        List<Ask> asks,
-        List<Choice> options,
+        List<PathwayQuestion> asks,
+        List<DecisionOption> options,
         Optional<String> ladder,
         boolean recommends) {
       this(
@@ -230,19 +235,19 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
      */
     public Optional<String> businessIn(Facts facts) {
       return business.filter(
-          kind -> businessWhen.map(c -> c.judge(facts).answer() != Answer.NO).orElse(true));
+          kind -> businessWhen.map(c -> c.evaluate(facts).answer() != Answer.NO).orElse(true));
     }
 
     /** Explains why the kind of business cannot be determined yet; empty if it can. */
-    public Optional<String> businessNotKnown(Facts facts) {
+    public Optional<String> whyBusinessUnknown(Facts facts) {
       return businessWhen
           .filter(c -> !c.readsErased(facts))
-          .map(c -> c.judge(facts))
+          .map(c -> c.evaluate(facts))
           .filter(found -> found.answer() == Answer.NOT_KNOWN)
           .map(Finding::why);
     }
 
-    public Optional<Choice> option(String option) {
+    public Optional<DecisionOption> option(String option) {
       return options.stream().filter(o -> o.id().equals(option)).findFirst();
     }
   }
@@ -258,13 +263,13 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       String id,
       String name,
       Rule rule,
-      Guard guard,
+      StepGuard guard,
       List<TimeLimit> limits,
       Owner owner,
-      List<Ask> asks,
+      List<PathwayQuestion> asks,
       String of,
       List<EndorsementOutcome> outcomes,
-      Silence silence,
+      NoResponseRule silence,
       Optional<Integer> returns)
       implements Step {
     public Endorsement {
@@ -278,21 +283,21 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         String id,
         String name,
         Rule rule,
-        Guard guard,
+        StepGuard guard,
         List<TimeLimit> limits,
         Owner owner,
-        List<Ask> asks,
+        List<PathwayQuestion> asks,
         String of,
         List<EndorsementOutcome> outcomes,
-        Silence silence) {
+        NoResponseRule silence) {
       this(id, name, rule, guard, limits, owner, asks, of, outcomes, silence, Optional.empty());
     }
 
     /** Returns the outcome implied by no response, or empty if the review waits. */
     public Optional<EndorsementOutcome> silent() {
-      return silence == Silence.AGREES
+      return silence == NoResponseRule.AGREES
           ? first(EndorsementOutcome.Effect.PASSES)
-          : silence == Silence.REFUSES
+          : silence == NoResponseRule.REFUSES
               ? first(EndorsementOutcome.Effect.RETURNS)
               : Optional.empty();
     }
@@ -302,14 +307,17 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     }
 
     /** Returns whether this many returns reach the limit. */
-    public boolean hasSentBack(int times) {
+    public boolean returnLimitReached(int times) {
       return returns.map(most -> times >= most).orElse(false);
     }
 
     /** Returns the outcomes as options for a body to choose between at a meeting. */
-    public List<Choice> options() {
+    public List<DecisionOption> options() {
       return outcomes.stream()
-          .map(o -> new Choice(o.id(), o.label(), Optional.empty(), Optional.empty(), Set.of()))
+          .map(
+              o ->
+                  new DecisionOption(
+                      o.id(), o.label(), Optional.empty(), Optional.empty(), Set.of()))
           .toList();
     }
 

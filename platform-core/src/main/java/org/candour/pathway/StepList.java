@@ -38,28 +38,29 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
 
   private void index(Step step) {
     byId.putIfAbsent(step.id(), step);
-    step.guard().ways().forEach(way -> follows(way.step(), step));
-    if (step instanceof Step.Endorsement its) {
-      follows(its.of(), step);
+    step.guard().prerequisites().forEach(way -> addSuccessor(way.step(), step));
+    if (step instanceof Step.Endorsement endorsement) {
+      addSuccessor(endorsement.of(), step);
     }
     for (TimeLimit limit : step.limits()) {
-      if (limit.shape() instanceof Shape.NotBefore its
-          && its.anchor() instanceof Anchor.StepMet first
-          && !its.gap().gap().toTheMoment()) {
-        back.computeIfAbsent(first.step(), id -> new ArrayList<>()).add(back(step, limit, its));
+      if (limit.shape() instanceof TimeLimitShape.NotBefore notBefore
+          && notBefore.anchor() instanceof DeadlineAnchor.StepMet first
+          && !notBefore.gap().gap().endsAtExactTime()) {
+        back.computeIfAbsent(first.step(), id -> new ArrayList<>())
+            .add(back(step, limit, notBefore));
       }
-      if (limit.shape() instanceof Shape.Ahead its
-          && its.anchor() instanceof Anchor.StepPlanned plan) {
+      if (limit.shape() instanceof TimeLimitShape.Ahead otherAhead
+          && otherAhead.anchor() instanceof DeadlineAnchor.StepPlanned plan) {
         ahead.computeIfAbsent(plan.step(), id -> new ArrayList<>()).add(step);
       }
       limit.shape().anchors().stream()
-          .flatMap(Anchor::parts)
-          .filter(Anchor.StepPlanned.class::isInstance)
-          .forEach(plan -> planned.add(((Anchor.StepPlanned) plan).step()));
+          .flatMap(DeadlineAnchor::parts)
+          .filter(DeadlineAnchor.StepPlanned.class::isInstance)
+          .forEach(plan -> planned.add(((DeadlineAnchor.StepPlanned) plan).step()));
     }
   }
 
-  private void follows(String earlier, Step step) {
+  private void addSuccessor(String earlier, Step step) {
     next.computeIfAbsent(earlier, id -> new LinkedHashSet<>()).add(step.id());
   }
 
@@ -67,9 +68,11 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
    * Derives the converse of a "not before" limit: the earlier step is due in time for the later
    * step's planned date.
    */
-  private static TimeLimit back(Step step, TimeLimit limit, Shape.NotBefore its) {
-    Anchor plan = new Anchor.StepPlanned(step.id(), "the day planned for “" + step.name() + "”");
-    return new TimeLimit(limit.rule(), new Shape.Ahead(its.gap(), plan), false, Optional.empty());
+  private static TimeLimit back(Step step, TimeLimit limit, TimeLimitShape.NotBefore notBefore) {
+    DeadlineAnchor plan =
+        new DeadlineAnchor.StepPlanned(step.id(), "the day planned for “" + step.name() + "”");
+    return new TimeLimit(
+        limit.rule(), new TimeLimitShape.Ahead(notBefore.gap(), plan), false, Optional.empty());
   }
 
   static StepList of(List<Step> steps) {
@@ -99,7 +102,7 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
     return Collections.unmodifiableList(ahead.getOrDefault(step, List.of()));
   }
 
-  List<TimeLimit> countedBack(String step) {
+  List<TimeLimit> impliedLimits(String step) {
     return Collections.unmodifiableList(back.getOrDefault(step, List.of()));
   }
 
@@ -110,16 +113,16 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
 
   /** Returns the step and all its direct and indirect successors. */
   Set<String> from(String step) {
-    return from.computeIfAbsent(step, this::reach);
+    return from.computeIfAbsent(step, this::collectSuccessors);
   }
 
-  private Set<String> reach(String step) {
+  private Set<String> collectSuccessors(String step) {
     Set<String> all = new LinkedHashSet<>();
     Deque<String> open = new ArrayDeque<>(List.of(step));
     while (!open.isEmpty()) {
-      String one = open.remove();
-      if (all.add(one)) {
-        open.addAll(next.getOrDefault(one, Set.of()));
+      String stepId = open.remove();
+      if (all.add(stepId)) {
+        open.addAll(next.getOrDefault(stepId, Set.of()));
       }
     }
     return Collections.unmodifiableSet(all);

@@ -18,13 +18,13 @@ import org.candour.time.Limit;
  */
 public record TimeLimit(
     Rule rule,
-    Shape shape,
+    TimeLimitShape shape,
     boolean target,
     Optional<Extension> extension,
     Optional<Criterion> onlyWhen) {
 
   /** Creates a limit that applies to all cases. */
-  public TimeLimit(Rule rule, Shape shape, boolean target, Optional<Extension> extension) {
+  public TimeLimit(Rule rule, TimeLimitShape shape, boolean target, Optional<Extension> extension) {
     this(rule, shape, target, extension, Optional.empty());
   }
 
@@ -69,8 +69,8 @@ public record TimeLimit(
     }
 
     /** Returns this authority followed by the higher ones. */
-    public Stream<Extension> inTurn() {
-      return Stream.concat(Stream.of(this), beyond.stream().flatMap(Extension::inTurn));
+    public Stream<Extension> chain() {
+      return Stream.concat(Stream.of(this), beyond.stream().flatMap(Extension::chain));
     }
 
     /** Returns the names of those who may extend, for display. */

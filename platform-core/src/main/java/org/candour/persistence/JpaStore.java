@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.casework.store.LostRace;
 import org.candour.casework.store.Store;
+import org.candour.casework.store.WriteConflictException;
 import org.candour.persistence.sql.Sql;
-import org.candour.persistence.sql.SqlFailure;
+import org.candour.persistence.sql.SqlFailureException;
 import org.eclipse.persistence.sessions.UnitOfWork;
 
 /** The JPA implementation of the store. Each transaction has its own entity manager. */
@@ -20,51 +20,52 @@ public class JpaStore implements Store {
   private static final Logger LOG = Logger.getLogger(JpaStore.class.getName());
 
   /** The statement timeout for background work. */
-  private static final Duration UNHURRIED = Duration.ofMinutes(5);
+  private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
 
   private final EntityManagerFactory factory;
-  private final Runnable renew;
-  private final Optional<Duration> answer;
+  private final Runnable evictConnections;
+  private final Optional<Duration> queryTimeout;
 
   /**
    * Creates the store.
    *
-   * @param renew evicts all pooled connections; called when their server has become read-only or
-   *     cannot hold more prepared statements
+   * @param evictConnections evicts all pooled connections; called when their server has become
+   *     read-only or cannot hold more prepared statements
    */
-  JpaStore(EntityManagerFactory factory, Runnable renew) {
-    this(factory, renew, Optional.empty());
-    Rows.prepare(factory);
+  JpaStore(EntityManagerFactory factory, Runnable evictConnections) {
+    this(factory, evictConnections, Optional.empty());
+    JpaRowAccess.prepare(factory);
   }
 
-  private JpaStore(EntityManagerFactory factory, Runnable renew, Optional<Duration> answer) {
+  private JpaStore(
+      EntityManagerFactory factory, Runnable evictConnections, Optional<Duration> queryTimeout) {
     this.factory = factory;
-    this.renew = renew;
-    this.answer = answer;
+    this.evictConnections = evictConnections;
+    this.queryTimeout = queryTimeout;
   }
 
   @Override
-  public Store unhurried() {
-    return new JpaStore(factory, renew, Optional.of(UNHURRIED));
+  public Store withLongTimeout() {
+    return new JpaStore(factory, evictConnections, Optional.of(LONG_TIMEOUT));
   }
 
   @Override
   public <T> T inTransaction(Work<T> work) {
     EntityManager em = factory.createEntityManager();
-    boolean ending = false;
+    boolean committing = false;
     try {
       Connection connection = begin(em);
-      T done = work.in(new JpaTx(new Rows(em), new Sql(connection)));
-      ending = true;
+      T result = work.in(new JpaTx(new JpaRowAccess(em), new Sql(connection)));
+      committing = true;
       em.getTransaction().commit();
-      return done;
-    } catch (LostRace e) {
+      return result;
+    } catch (WriteConflictException e) {
       throw e;
     } catch (RuntimeException e) {
-      if (SqlFailure.spent(e)) {
-        renew.run();
+      if (SqlFailureException.requiresNewConnections(e)) {
+        evictConnections.run();
       }
-      throw SqlFailure.named(e, !ending);
+      throw SqlFailureException.translate(e, !committing);
     } finally {
       end(em);
     }
@@ -88,12 +89,12 @@ public class JpaStore implements Store {
       if (connection.getAutoCommit()) {
         throw new IllegalStateException("the connection is in no transaction");
       }
-      if (answer.isPresent()) { // applies until the connection returns to the pool
-        connection.setNetworkTimeout(Runnable::run, (int) answer.get().toMillis());
+      if (queryTimeout.isPresent()) { // applies until the connection returns to the pool
+        connection.setNetworkTimeout(Runnable::run, (int) queryTimeout.get().toMillis());
       }
       return connection;
     } catch (SQLException e) {
-      throw new SqlFailure(e);
+      throw new SqlFailureException(e);
     }
   }
 

@@ -4,10 +4,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.persistence.row.Address;
-import org.candour.persistence.row.NamedServers;
+import org.candour.persistence.row.FailoverDataSource;
+import org.candour.persistence.row.JdbcUrl;
 import org.candour.persistence.sql.Sql;
-import org.candour.persistence.sql.SqlRestores;
+import org.candour.persistence.sql.SqlRestoreRepository;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
@@ -34,10 +34,10 @@ public final class Schema {
    * that the next page shows what was just saved on another server.
    */
   public static String address(String url, String user, String password) throws SQLException {
-    String address = Address.complete(url);
-    try (Connection owner = NamedServers.connect(address, user, password)) {
-      return new ServerCheck(owner).cluster()
-          ? Address.withVariable(address, "wsrep_sync_wait", "1")
+    String address = JdbcUrl.complete(url);
+    try (Connection owner = FailoverDataSource.connect(address, user, password)) {
+      return new DatabaseServerCheck(owner).isCluster()
+          ? JdbcUrl.withVariable(address, "wsrep_sync_wait", "1")
           : address;
     }
   }
@@ -55,23 +55,23 @@ public final class Schema {
       String ownerPassword,
       String runtimeUser,
       String runtimePassword) {
-    String address = Address.complete(url);
-    try (Connection owner = NamedServers.connect(address, ownerUser, ownerPassword)) {
-      ServerCheck server = new ServerCheck(owner);
+    String address = JdbcUrl.complete(url);
+    try (Connection owner = FailoverDataSource.connect(address, ownerUser, ownerPassword)) {
+      DatabaseServerCheck server = new DatabaseServerCheck(owner);
       server.check();
       Flyway flyway = flyway(address, ownerUser, ownerPassword, LATEST);
-      if (server.cluster() && flyway.info().pending().length > 0) {
+      if (server.isCluster() && flyway.info().pending().length > 0) {
         Flyway nothing = flyway(address, ownerUser, ownerPassword, NOTHING);
-        MigrationTurn.prepare(nothing::migrate);
-        MigrationTurn.during(owner, flyway::migrate);
+        SchemaMigrationLock.prepare(nothing::migrate);
+        SchemaMigrationLock.withLock(owner, flyway::migrate);
       } else {
         flyway.migrate();
       }
-      if (new SqlRestores(new Sql(owner)).cutOff()) {
+      if (new SqlRestoreRepository(new Sql(owner)).hasInterruptedRestore()) {
         throw new IllegalStateException(
             "Restoring a backup into this database was cut off. Run that command again.");
       }
-      new RuntimeUser(owner, address, runtimeUser, runtimePassword).bringUp();
+      new RuntimeUserProvisioner(owner, address, runtimeUser, runtimePassword).provision();
     } catch (SQLException e) {
       throw new IllegalStateException(
           "The database could not be brought up as " + ownerUser + ": " + e.getMessage(), e);
@@ -80,9 +80,9 @@ public final class Schema {
 
   /** Migrates an empty or older database to the given schema version. */
   public static void bringTo(String url, String user, String password, String version) {
-    String address = Address.complete(url);
-    try (Connection owner = NamedServers.connect(address, user, password)) {
-      new ServerCheck(owner).check();
+    String address = JdbcUrl.complete(url);
+    try (Connection owner = FailoverDataSource.connect(address, user, password)) {
+      new DatabaseServerCheck(owner).check();
       flyway(address, user, password, version).migrate();
     } catch (SQLException e) {
       throw new IllegalStateException("The database cannot be written: " + e.getMessage(), e);
@@ -95,18 +95,18 @@ public final class Schema {
    * start.
    */
   public static String behind(String url, String user, String password) {
-    String address = Address.complete(url);
-    try (Connection owner = NamedServers.connect(address, user, password)) {
+    String address = JdbcUrl.complete(url);
+    try (Connection owner = FailoverDataSource.connect(address, user, password)) {
       MigrationInfoService known = flyway(address, user, password, LATEST).info();
       MigrationInfo current = known.current();
-      boolean stays =
+      boolean noMigrationNeeded =
           current == null
               || known.pending().length == 0
-              || Stream.of(known.all()).anyMatch(one -> one.getState().isFailed())
+              || Stream.of(known.all()).anyMatch(migration -> migration.getState().isFailed())
               || new Sql(owner)
                   .query("select 1 from partnership limit 1", row -> 1, List.of())
                   .isEmpty();
-      return stays ? "" : String.valueOf(current.getVersion());
+      return noMigrationNeeded ? "" : String.valueOf(current.getVersion());
     } catch (SQLException e) {
       throw new IllegalStateException("The database cannot be read: " + e.getMessage(), e);
     }
@@ -114,15 +114,15 @@ public final class Schema {
 
   /** Returns the newest schema version in this release. */
   public static int newest(String url, String user, String password) {
-    return Stream.of(flyway(Address.complete(url), user, password, LATEST).info().all())
-        .mapToInt(one -> one.getVersion().getMajor().intValue())
+    return Stream.of(flyway(JdbcUrl.complete(url), user, password, LATEST).info().all())
+        .mapToInt(migration -> migration.getVersion().getMajor().intValue())
         .max()
         .orElse(0);
   }
 
   private static Flyway flyway(String address, String user, String password, String version) {
     return Flyway.configure(Schema.class.getClassLoader())
-        .dataSource(new NamedServers(address, user, password))
+        .dataSource(new FailoverDataSource(address, user, password))
         .locations("classpath:db/migration")
         .target(version)
         .connectRetries(0)

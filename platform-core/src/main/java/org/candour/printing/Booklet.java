@@ -44,7 +44,7 @@ public record Booklet(
     record Attached(String type, long length, Source content) implements Body {}
 
     /** A file that is known not to be printable. It is listed in the contents and has no pages. */
-    record Unprinted(Unfit why) implements Body {}
+    record Unprinted(UnprintableReason why) implements Body {}
 
     /** A placeholder explaining why the content is absent. */
     record Missing(String why) implements Body {}
@@ -63,7 +63,8 @@ public record Booklet(
    * @param marks the page of each separately numbered location in it
    * @param unfit why its file could not be included; empty if it was
    */
-  public record Place(int first, int pages, List<Integer> marks, Optional<Unfit> unfit) {
+  public record Place(
+      int first, int pages, List<Integer> marks, Optional<UnprintableReason> unfit) {
     public Place {
       marks = List.copyOf(marks);
     }
@@ -82,7 +83,7 @@ public record Booklet(
   }
 
   /** The reason that a file cannot be printed. */
-  public enum Unfit {
+  public enum UnprintableReason {
     KIND("Files of this kind are not printed."),
     LOCKED("It asks for a password."),
     DAMAGED("It is damaged."),
@@ -91,7 +92,7 @@ public record Booklet(
 
     private final String words;
 
-    Unfit(String words) {
+    UnprintableReason(String words) {
       this.words = words;
     }
 

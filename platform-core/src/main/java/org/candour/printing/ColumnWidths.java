@@ -12,11 +12,11 @@ import java.util.stream.Stream;
  */
 final class ColumnWidths {
   /** The page width in characters, the unit of all these constants. */
-  private static final int PAGE = 92;
+  private static final int PAGE_WIDTH = 92;
 
-  private static final int BETWEEN = 2;
+  private static final int PADDING = 2;
   private static final int LONGEST_WORD = 14;
-  private static final int MUCH = 200;
+  private static final int MAX_TEXT_WEIGHT = 200;
 
   private ColumnWidths() {}
 
@@ -28,14 +28,15 @@ final class ColumnWidths {
     for (List<String> row :
         Stream.concat(Stream.of(table.heads()), table.rows().stream()).toList()) {
       for (int i = 0; i < Math.min(columns, row.size()); i++) {
-        least[i] = Math.max(least[i], Math.min(longestWord(row.get(i)), LONGEST_WORD) + BETWEEN);
-        text[i] = Math.max(text[i], Math.min(row.get(i).length() + 1, MUCH));
+        least[i] = Math.max(least[i], Math.min(longestWord(row.get(i)), LONGEST_WORD) + PADDING);
+        text[i] = Math.max(text[i], Math.min(row.get(i).length() + 1, MAX_TEXT_WEIGHT));
       }
     }
     int taken = Arrays.stream(least).sum();
-    double each = Math.max(0.0, PAGE - taken) / Arrays.stream(text).sum();
+    double each = Math.max(0.0, PAGE_WIDTH - taken) / Arrays.stream(text).sum();
     return IntStream.range(0, columns)
-        .mapToObj(i -> (int) Math.round(100 * (least[i] + each * text[i]) / Math.max(PAGE, taken)))
+        .mapToObj(
+            i -> (int) Math.round(100 * (least[i] + each * text[i]) / Math.max(PAGE_WIDTH, taken)))
         .toList();
   }
 

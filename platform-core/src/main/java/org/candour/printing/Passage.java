@@ -8,7 +8,7 @@ import java.util.List;
  */
 public sealed interface Passage {
   /** Returns how many locations in it have their own page number. */
-  default int marks() {
+  default int anchorCount() {
     return 1;
   }
 
@@ -35,7 +35,7 @@ public sealed interface Passage {
     }
 
     @Override
-    public int marks() {
+    public int anchorCount() {
       return rows.size();
     }
   }

@@ -21,10 +21,10 @@ import org.candour.printing.Booklet.Body;
 import org.candour.printing.Booklet.Part;
 import org.candour.printing.Booklet.Place;
 import org.candour.printing.Booklet.Printed;
-import org.candour.printing.Booklet.Unfit;
+import org.candour.printing.Booklet.UnprintableReason;
 import org.candour.printing.PdfAssembler.Bookmark;
-import org.candour.printing.Printer.NoRoom;
-import org.candour.printing.Printer.Progress;
+import org.candour.printing.PdfPrinter.PageOverflowException;
+import org.candour.printing.PdfPrinter.Progress;
 
 /**
  * Prints one document, a segment at a time. The parts of a booklet are printed first, and the cover
@@ -41,19 +41,19 @@ final class PrintJob {
 
   private static final long BYTES_PER_COST = 50;
 
-  private final Markup markup;
+  private final BookletHtmlBuilder markup;
   private final Typeface.Fonts fonts;
   private final PdfAssembler pdf;
-  private final AttachedSheets attachments = new AttachedSheets();
+  private final AttachmentPageImporter attachments = new AttachmentPageImporter();
   private boolean hasAttachedPages;
 
-  PrintJob(Markup markup, Typeface.Fonts fonts, OutputStream out) throws IOException {
+  PrintJob(BookletHtmlBuilder markup, Typeface.Fonts fonts, OutputStream out) throws IOException {
     this.markup = markup;
     this.fonts = fonts;
     this.pdf = new PdfAssembler(out, fonts);
   }
 
-  void print(WrittenPaper paper) throws IOException {
+  void print(GeneratedPaper paper) throws IOException {
     printText(markup.opening(paper), new TextFlow("h2", paper.says()), true, share -> {});
     pdf.finish("Page", List.of());
   }
@@ -101,7 +101,7 @@ final class PrintJob {
     } else if (part.body() instanceof Body.Attached file) {
       try {
         printAttachment(part, file);
-      } catch (AttachedSheets.NotFit e) {
+      } catch (AttachmentPageImporter.UnprintableFileException e) {
         if (part.pages() > 0) { // it was printed before, and later parts must keep their pages
           throw new IOException("an attached file can no longer be printed", e);
         }
@@ -114,7 +114,8 @@ final class PrintJob {
     }
     int blank = padding(part.pages(), pdf.pageCount() - pagesBefore, part.title());
     for (; blank > 0; blank -= BLANK_PAGES_PER_SEGMENT) {
-      String html = markup.document(Markup.blankPages(Math.min(blank, BLANK_PAGES_PER_SEGMENT)));
+      String html =
+          markup.document(BookletHtmlBuilder.blankPages(Math.min(blank, BLANK_PAGES_PER_SEGMENT)));
       try (Segment segment = new Segment(html, fonts);
           PDDocument pages = segment.paint()) {
         pdf.append(pages);
@@ -123,14 +124,14 @@ final class PrintJob {
     return new Place(pagesBefore + 1, pdf.pageCount() - pagesBefore, marks, Optional.empty());
   }
 
-  private static Place unprinted(Unfit why) {
+  private static Place unprinted(UnprintableReason why) {
     return new Place(0, 0, List.of(), Optional.of(why));
   }
 
   /** The number of blank pages needed to fill the pages reserved for a part. */
-  private static int padding(int reserved, int used, String part) throws NoRoom {
+  private static int padding(int reserved, int used, String part) throws PageOverflowException {
     if (reserved > 0 && used > reserved) {
-      throw new NoRoom(part);
+      throw new PageOverflowException(part);
     }
     return Math.max(0, reserved - used);
   }
@@ -184,11 +185,12 @@ final class PrintJob {
   }
 
   private void printAttachment(Part part, Body.Attached file)
-      throws IOException, AttachedSheets.NotFit {
+      throws IOException, AttachmentPageImporter.UnprintableFileException {
     ATTACHMENT_TURN.lock();
     try (PDDocument imported = new PDDocument()) {
-      List<AttachedSheet> sheets = attachments.of(file, imported);
-      try (Segment segment = new Segment(markup.document(Markup.attached(part, sheets)), fonts);
+      List<ImportedPage> sheets = attachments.of(file, imported);
+      try (Segment segment =
+              new Segment(markup.document(BookletHtmlBuilder.attached(part, sheets)), fonts);
           PDDocument pages = segment.paint()) {
         for (int i = 0; i < sheets.size(); i++) {
           sheets.get(i).drawOn(pages, pages.getPage(i));
@@ -213,7 +215,7 @@ final class PrintJob {
     try (Segment segment = new Segment(html, fonts);
         PDDocument pages = segment.paint()) {
       if (pages.getNumberOfPages() != frontPages) {
-        throw new NoRoom("the contents");
+        throw new PageOverflowException("the contents");
       }
       linkContents(pages, places);
       if (hasAttachedPages) {
@@ -231,7 +233,9 @@ final class PrintJob {
       for (PDAnnotation annotation : page.getAnnotations()) {
         if (annotation instanceof PDAnnotationLink link
             && link.getAction() instanceof PDActionURI placeholder) {
-          int part = Integer.parseInt(placeholder.getURI().substring(Markup.PART_LINK.length()));
+          int part =
+              Integer.parseInt(
+                  placeholder.getURI().substring(BookletHtmlBuilder.PART_LINK.length()));
           link.getCOSObject().removeItem(COSName.A);
           link.getCOSObject().setItem(COSName.DEST, pdf.destination(places.get(part).first() - 1));
         }

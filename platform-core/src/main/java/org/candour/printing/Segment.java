@@ -20,7 +20,8 @@ final class Segment implements AutoCloseable {
     fonts.useIn(builder);
     builder.usePdfUaAccessibility(true);
     // nothing is fetched
-    builder.useUriResolver((base, uri) -> uri.startsWith(Markup.PART_LINK) ? uri : null);
+    builder.useUriResolver(
+        (base, uri) -> uri.startsWith(BookletHtmlBuilder.PART_LINK) ? uri : null);
     builder.withHtmlContent(html, null);
     renderer = builder.buildPdfRenderer();
     renderer.layout();

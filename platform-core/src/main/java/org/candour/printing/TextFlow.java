@@ -1,6 +1,6 @@
 package org.candour.printing;
 
-import static org.candour.printing.Markup.plain;
+import static org.candour.printing.BookletHtmlBuilder.escape;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -67,9 +67,9 @@ final class TextFlow {
     return blocks.get(index).row() > 0;
   }
 
-  /** Whether the block's page number is reported: see {@link Passage#marks}. */
+  /** Whether the block's page number is reported: see {@link Passage#anchorCount}. */
   boolean isMarked(int index) {
-    return blocks.get(index).passage().marks() > 0;
+    return blocks.get(index).passage().anchorCount() > 0;
   }
 
   String html(int from, int to) {
@@ -119,7 +119,7 @@ final class TextFlow {
   }
 
   private static void element(StringBuilder out, String name, String attributes, String text) {
-    out.append('<').append(name).append(attributes).append('>').append(plain(text));
+    out.append('<').append(name).append(attributes).append('>').append(escape(text));
     out.append("</").append(name).append('>');
   }
 }

@@ -27,10 +27,10 @@ final class Typeface {
   private static final int BOLD = 700;
 
   /** The offset of the TrueType table directory and the size of each record in it. */
-  private static final int TABLES = 12;
+  private static final int TABLE_DIRECTORY_OFFSET = 12;
 
-  private static final int TABLE = 16;
-  private static final int GROUPS = 0x47535542; // GSUB
+  private static final int TABLE_RECORD_SIZE = 16;
+  private static final int GSUB_TAG = 0x47535542; // GSUB
 
   private final byte[] normal = read("DejaVuSansCondensed.ttf");
   private final byte[] bold = read("DejaVuSansCondensed-Bold.ttf");
@@ -41,7 +41,7 @@ final class Typeface {
       if (in == null) {
         throw new IllegalStateException("the typeface is not there: " + name);
       }
-      return withoutGroups(in.readAllBytes());
+      return withoutLigatures(in.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -51,12 +51,12 @@ final class Typeface {
    * Disables the ligature (GSUB) table. The library consults it for every word, which makes
    * printing a pack take a quarter longer.
    */
-  private static byte[] withoutGroups(byte[] font) {
-    ByteBuffer its = ByteBuffer.wrap(font);
-    for (int table = 0; table < its.getShort(4); table++) {
-      int at = TABLES + table * TABLE;
-      if (its.getInt(at) == GROUPS) {
-        its.put(at, (byte) '-'); // an unknown tag is ignored
+  private static byte[] withoutLigatures(byte[] font) {
+    ByteBuffer buffer = ByteBuffer.wrap(font);
+    for (int table = 0; table < buffer.getShort(4); table++) {
+      int at = TABLE_DIRECTORY_OFFSET + table * TABLE_RECORD_SIZE;
+      if (buffer.getInt(at) == GSUB_TAG) {
+        buffer.put(at, (byte) '-'); // an unknown tag is ignored
       }
     }
     return font;
@@ -99,16 +99,16 @@ final class Typeface {
    * Returns whether every character renders correctly. Right-to-left scripts and characters without
    * a glyph do not.
    */
-  boolean writes(String text) {
-    return text.codePoints().allMatch(this::writes);
+  boolean canRender(String text) {
+    return text.codePoints().allMatch(this::canRender);
   }
 
-  private boolean writes(int sign) {
-    byte runs = Character.getDirectionality(sign);
-    return Character.isWhitespace(sign)
-        || Character.isISOControl(sign)
-        || (runs != Character.DIRECTIONALITY_RIGHT_TO_LEFT
-            && runs != Character.DIRECTIONALITY_RIGHT_TO_LEFT_ARABIC
-            && letters.getGlyphId(sign) != 0);
+  private boolean canRender(int codePoint) {
+    byte directionality = Character.getDirectionality(codePoint);
+    return Character.isWhitespace(codePoint)
+        || Character.isISOControl(codePoint)
+        || (directionality != Character.DIRECTIONALITY_RIGHT_TO_LEFT
+            && directionality != Character.DIRECTIONALITY_RIGHT_TO_LEFT_ARABIC
+            && letters.getGlyphId(codePoint) != 0);
   }
 }

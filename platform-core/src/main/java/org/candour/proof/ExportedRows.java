@@ -16,43 +16,47 @@ import java.util.TreeMap;
  * @param keys the public keys, by id
  */
 record ExportedRows(
-    Map<String, List<Line>> journals, List<ValueRow> values, Map<String, PublicKeyOf> keys) {
+    Map<String, List<Line>> journals,
+    List<AuditValueRow> values,
+    Map<String, VerificationKey> keys) {
 
   /**
    * An exported entry.
    *
    * @param path its Merkle inclusion path to its journal's root, if the export has one
    */
-  record Line(Row row, Optional<List<Octets>> path) {}
+  record Line(AuditEntryRow row, Optional<List<ByteString>> path) {}
 
   static ExportedRows none() {
     return new ExportedRows(Map.of(), List.of(), Map.of());
   }
 
-  static ExportedRows of(Export export) {
+  static ExportedRows of(ExportArchive export) {
     Map<String, List<Line>> journals = new TreeMap<>();
-    for (Json.Node line : lines(export, Export.JOURNAL)) {
+    for (MinimalJsonParser.Node line : lines(export, ExportArchive.JOURNAL)) {
       Line entry = entry(line);
       journals.computeIfAbsent(entry.row().subject(), s -> new ArrayList<>()).add(entry);
     }
-    List<ValueRow> values = lines(export, Export.VALUES).stream().map(ExportedRows::value).toList();
-    Map<String, PublicKeyOf> keys = new LinkedHashMap<>();
-    PublicKeyOf.parse(export.needed(Export.KEYS).utf8()).forEach(k -> keys.put(k.id(), k));
+    List<AuditValueRow> values =
+        lines(export, ExportArchive.VALUES).stream().map(ExportedRows::value).toList();
+    Map<String, VerificationKey> keys = new LinkedHashMap<>();
+    VerificationKey.parse(export.requiredFile(ExportArchive.KEYS).utf8())
+        .forEach(k -> keys.put(k.id(), k));
     return new ExportedRows(journals, values, keys);
   }
 
-  static List<Json.Node> lines(Export export, String name) {
-    return export.needed(name).utf8().lines().map(Json::parse).toList();
+  static List<MinimalJsonParser.Node> lines(ExportArchive export, String name) {
+    return export.requiredFile(name).utf8().lines().map(MinimalJsonParser::parse).toList();
   }
 
-  private static Line entry(Json.Node line) {
-    Row row =
-        new Row(
-            line.word("subject"),
-            Long.parseLong(line.word("place")),
-            Integer.parseInt(line.word("format")),
-            Octets.hex(line.word("previous")),
-            Octets.hex(line.word("hash")),
+  private static Line entry(MinimalJsonParser.Node line) {
+    AuditEntryRow row =
+        new AuditEntryRow(
+            line.text("subject"),
+            Long.parseLong(line.text("place")),
+            Integer.parseInt(line.text("format")),
+            ByteString.hex(line.text("previous")),
+            ByteString.hex(line.text("hash")),
             bytes(line, "content"),
             Map.of());
     return new Line(
@@ -60,25 +64,25 @@ record ExportedRows(
   }
 
   /** Parses a Merkle inclusion path: the sibling hashes from a leaf to the root. */
-  static List<Octets> path(Json.Node line) {
+  static List<ByteString> path(MinimalJsonParser.Node line) {
     return line.field("path").items().stream()
-        .map(hash -> Octets.hex(hash.words().orElse("")))
+        .map(hash -> ByteString.hex(hash.scalar().orElse("")))
         .toList();
   }
 
-  private static ValueRow value(Json.Node line) {
-    String erased = line.word("erased");
-    return new ValueRow(
-        line.word("subject"),
-        Long.parseLong(line.word("place")),
-        line.word("id"),
+  private static AuditValueRow value(MinimalJsonParser.Node line) {
+    String erased = line.text("erased");
+    return new AuditValueRow(
+        line.text("subject"),
+        Long.parseLong(line.text("place")),
+        line.text("id"),
         bytes(line, "salt"),
         bytes(line, "content"),
         erased.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(erased)),
-        line.word("withheld").equals("true"));
+        line.text("withheld").equals("true"));
   }
 
-  private static Optional<Octets> bytes(Json.Node line, String name) {
-    return line.field(name).words().map(w -> Octets.of(Base64.getDecoder().decode(w)));
+  private static Optional<ByteString> bytes(MinimalJsonParser.Node line, String name) {
+    return line.field(name).scalar().map(w -> ByteString.of(Base64.getDecoder().decode(w)));
   }
 }

@@ -15,41 +15,41 @@ public final class Merkle {
   private Merkle() {}
 
   /** Returns the hash of a leaf with this content. */
-  public static Octets leaf(Octets content) {
+  public static ByteString leaf(ByteString content) {
     return Sha256.of(LEAF, content.raw());
   }
 
-  static Octets node(Octets left, Octets right) {
+  static ByteString node(ByteString left, ByteString right) {
     return Sha256.of(NODE, left.raw(), right.raw());
   }
 
   /**
    * Returns the root over these leaf hashes. The root of an empty tree is the SHA-256 of no bytes.
    */
-  public static Octets root(List<Octets> leaves) {
-    Frontier frontier = new Frontier();
+  public static ByteString root(List<ByteString> leaves) {
+    MerkleFrontier frontier = new MerkleFrontier();
     leaves.forEach(frontier::add);
     return frontier.root();
   }
 
   /** Returns the inclusion path of the leaf at a zero-based index. */
-  public static List<Octets> path(List<Octets> leaves, int index) {
-    List<Octets> path = new ArrayList<>();
-    List<Octets> level = leaves;
+  public static List<ByteString> path(List<ByteString> leaves, int index) {
+    List<ByteString> path = new ArrayList<>();
+    List<ByteString> level = leaves;
     int at = index;
     while (level.size() > 1) {
-      int beside = at ^ 1;
-      if (beside < level.size()) {
-        path.add(level.get(beside));
+      int sibling = at ^ 1;
+      if (sibling < level.size()) {
+        path.add(level.get(sibling));
       }
-      level = above(level);
+      level = parentLevel(level);
       at /= 2;
     }
     return path;
   }
 
-  private static List<Octets> above(List<Octets> level) {
-    List<Octets> above = new ArrayList<>();
+  private static List<ByteString> parentLevel(List<ByteString> level) {
+    List<ByteString> above = new ArrayList<>();
     for (int i = 0; i < level.size(); i += 2) {
       above.add(i + 1 < level.size() ? node(level.get(i), level.get(i + 1)) : level.get(i));
     }
@@ -60,25 +60,26 @@ public final class Merkle {
    * Verifies an inclusion proof for a leaf hash against the root of a tree of this size (RFC 9162,
    * section 2.1.3.2).
    */
-  public static boolean leads(Octets leaf, long index, long size, List<Octets> path, Octets root) {
+  public static boolean verifyInclusion(
+      ByteString leaf, long index, long size, List<ByteString> path, ByteString root) {
     if (index < 0 || index >= size) {
       return false;
     }
     long at = index;
     long last = size - 1;
-    Octets hash = leaf;
-    for (Octets beside : path) {
+    ByteString hash = leaf;
+    for (ByteString sibling : path) {
       if (last == 0) {
         return false;
       }
       if ((at & 1) == 1 || at == last) {
-        hash = node(beside, hash);
+        hash = node(sibling, hash);
         while ((at & 1) == 0 && at != 0) {
           at >>= 1;
           last >>= 1;
         }
       } else {
-        hash = node(hash, beside);
+        hash = node(hash, sibling);
       }
       at >>= 1;
       last >>= 1;

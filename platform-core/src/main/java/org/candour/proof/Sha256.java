@@ -11,46 +11,52 @@ import java.security.NoSuchAlgorithmException;
  */
 final class Sha256 {
   /** The predecessor hash of a journal's first entry and of a partnership's first head. */
-  static final Octets START = Octets.of(new byte[32]);
+  static final ByteString START = ByteString.of(new byte[32]);
 
-  private static final ThreadLocal<MessageDigest> DIGEST = ThreadLocal.withInitial(Sha256::make);
+  private static final ThreadLocal<MessageDigest> DIGEST =
+      ThreadLocal.withInitial(Sha256::newDigest);
 
   private Sha256() {}
 
-  static Octets of(byte[]... parts) {
+  static ByteString of(byte[]... parts) {
     MessageDigest digest = DIGEST.get();
     digest.reset();
     for (byte[] part : parts) {
       digest.update(part);
     }
-    return Octets.of(digest.digest());
+    return ByteString.of(digest.digest());
   }
 
   /**
    * Hashes an entry: the previous hash, the partnership and subject (each with a four-byte length
    * prefix), the eight-byte sequence number, the four-byte format and the stored bytes.
    */
-  static Octets entry(
-      Octets previous, String partnership, String subject, long place, int format, Octets stored) {
+  static ByteString entry(
+      ByteString previous,
+      String partnership,
+      String subject,
+      long place,
+      int format,
+      ByteString stored) {
     return of(
         previous.raw(),
-        text(partnership),
-        text(subject),
+        lengthPrefixed(partnership),
+        lengthPrefixed(subject),
         ByteBuffer.allocate(12).putLong(place).putInt(format).array(),
         stored.raw());
   }
 
   /** Hashes a personal value's salt followed by its content. */
-  static Octets commitment(Octets salt, Octets content) {
+  static ByteString commitment(ByteString salt, ByteString content) {
     return of(salt.raw(), content.raw());
   }
 
-  private static byte[] text(String text) {
+  private static byte[] lengthPrefixed(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return ByteBuffer.allocate(4 + bytes.length).putInt(bytes.length).put(bytes).array();
   }
 
-  private static MessageDigest make() {
+  private static MessageDigest newDigest() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

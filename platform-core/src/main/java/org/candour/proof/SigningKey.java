@@ -13,14 +13,14 @@ import java.util.Base64;
 /** The Ed25519 private key that signs tree heads and exports. It is never printed. */
 public final class SigningKey {
   private static final String ED25519 = "Ed25519";
-  private static final String BEGINS = "-----BEGIN PRIVATE KEY-----";
-  private static final String ENDS = "-----END PRIVATE KEY-----";
+  private static final String PEM_HEADER = "-----BEGIN PRIVATE KEY-----";
+  private static final String PEM_FOOTER = "-----END PRIVATE KEY-----";
   private static final byte[] PROBE = {1, 2, 3};
 
   private final PrivateKey key;
-  private final PublicKeyOf known;
+  private final VerificationKey known;
 
-  private SigningKey(PrivateKey key, PublicKeyOf known) {
+  private SigningKey(PrivateKey key, VerificationKey known) {
     this.key = key;
     this.known = known;
   }
@@ -29,13 +29,13 @@ public final class SigningKey {
     return generate(new SecureRandom());
   }
 
-  static SigningKey generate(SecureRandom chance) {
+  static SigningKey generate(SecureRandom random) {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance(ED25519);
-      generator.initialize(255, chance);
+      generator.initialize(255, random);
       KeyPair pair = generator.generateKeyPair();
       return new SigningKey(
-          pair.getPrivate(), PublicKeyOf.of(Octets.of(pair.getPublic().getEncoded())));
+          pair.getPrivate(), VerificationKey.of(ByteString.of(pair.getPublic().getEncoded())));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java 17 has Ed25519", e);
     }
@@ -47,17 +47,18 @@ public final class SigningKey {
    * @throws IllegalArgumentException if it is not such a key; the message never includes the key
    */
   public static SigningKey ofPem(String pem) {
-    int from = pem.indexOf(BEGINS);
-    int to = pem.indexOf(ENDS);
+    int from = pem.indexOf(PEM_HEADER);
+    int to = pem.indexOf(PEM_FOOTER);
     if (from < 0 || to < from) {
-      throw new IllegalArgumentException("It holds no private key in PKCS #8 (“" + BEGINS + "”).");
+      throw new IllegalArgumentException(
+          "It holds no private key in PKCS #8 (“" + PEM_HEADER + "”).");
     }
     try {
       byte[] encoded =
-          Base64.getMimeDecoder().decode(pem.substring(from + BEGINS.length(), to).strip());
+          Base64.getMimeDecoder().decode(pem.substring(from + PEM_HEADER.length(), to).strip());
       PrivateKey key =
           KeyFactory.getInstance(ED25519).generatePrivate(new PKCS8EncodedKeySpec(encoded));
-      return new SigningKey(key, PublicKeyOf.of(publicOf(encoded)));
+      return new SigningKey(key, VerificationKey.of(derivePublicKey(encoded)));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IllegalArgumentException("It holds a private key that is no Ed25519 key.", e);
     }
@@ -67,7 +68,7 @@ public final class SigningKey {
    * Derives the public key. The JDK does this only while generating a pair, so the generator is
    * given this key's seed as its random source.
    */
-  private static Octets publicOf(byte[] pkcs8) throws GeneralSecurityException {
+  private static ByteString derivePublicKey(byte[] pkcs8) throws GeneralSecurityException {
     byte[] seed = new byte[32];
     if (pkcs8.length < 48) {
       throw new GeneralSecurityException("too short");
@@ -75,16 +76,16 @@ public final class SigningKey {
     System.arraycopy(
         pkcs8, 16, seed, 0, seed.length); // RFC 8410: the seed follows a 16-byte prefix
     KeyPairGenerator generator = KeyPairGenerator.getInstance(ED25519);
-    generator.initialize(255, new Drawn(seed));
-    return Octets.of(generator.generateKeyPair().getPublic().getEncoded());
+    generator.initialize(255, new FixedSeedRandom(seed));
+    return ByteString.of(generator.generateKeyPair().getPublic().getEncoded());
   }
 
   /** A random source that returns a fixed seed. */
-  private static final class Drawn extends SecureRandom {
+  private static final class FixedSeedRandom extends SecureRandom {
     private static final long serialVersionUID = 1L;
     private final transient byte[] seed;
 
-    Drawn(byte[] seed) {
+    FixedSeedRandom(byte[] seed) {
       this.seed = seed.clone();
     }
 
@@ -96,35 +97,35 @@ public final class SigningKey {
 
   /** Encodes the key as PKCS #8 in PEM, for a file that only the service may read. */
   public String pem() {
-    return BEGINS
+    return PEM_HEADER
         + "\n"
         + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(key.getEncoded())
         + "\n"
-        + ENDS
+        + PEM_FOOTER
         + "\n";
   }
 
-  public PublicKeyOf known() {
+  public VerificationKey publicKey() {
     return known;
   }
 
   /** Returns whether the public key matches the private key. */
-  public boolean whole() {
-    return known.holds(Octets.of(PROBE), sign(Octets.of(PROBE)));
+  public boolean isConsistent() {
+    return known.verify(ByteString.of(PROBE), sign(ByteString.of(PROBE)));
   }
 
-  public Octets sign(Octets content) {
+  public ByteString sign(ByteString content) {
     try {
       Signature signature = Signature.getInstance(ED25519);
       signature.initSign(key);
       signature.update(content.raw());
-      return Octets.of(signature.sign());
+      return ByteString.of(signature.sign());
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("the key does not sign", e);
     }
   }
 
-  public SignedHead sign(Head head) {
-    return new SignedHead(head, sign(Octets.utf8(head.text())));
+  public SignedTreeHead sign(TreeHead head) {
+    return new SignedTreeHead(head, sign(ByteString.utf8(head.text())));
   }
 }

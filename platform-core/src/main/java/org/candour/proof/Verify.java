@@ -23,7 +23,7 @@ public final class Verify {
   /** Exit code: verification could not be run. */
   public static final int UNCHECKED = 2;
 
-  private static final String USE =
+  private static final String USAGE =
       "Name the file of an exported case or decision. With --keys FILE, the public keys that you"
           + " trust; with --heads FILE, your copy of the partnership's signed heads.";
 
@@ -45,7 +45,7 @@ public final class Verify {
       String argument = arguments.get(i);
       boolean named = argument.equals("--keys") || argument.equals("--heads");
       if (named && i + 1 == arguments.size()) {
-        to.println(USE);
+        to.println(USAGE);
         return UNCHECKED;
       }
       if (argument.equals("--keys")) {
@@ -57,16 +57,16 @@ public final class Verify {
       }
     }
     if (files.isEmpty()) {
-      to.println(USE);
+      to.println(USAGE);
       return UNCHECKED;
     }
     try {
-      Outside outside = outside(heads, keys);
+      ExternalHeadStore outside = readExternalHeads(heads, keys);
       int worst = HOLDS;
       for (Path file : files) {
-        Checked checked = ExportCheck.of(Files.readAllBytes(file), outside);
+        VerificationReport checked = ExportVerifier.of(Files.readAllBytes(file), outside);
         checked.lines().forEach(to::println);
-        worst = Math.max(worst, checked.holds() ? HOLDS : FAULT);
+        worst = Math.max(worst, checked.isIntact() ? HOLDS : FAULT);
       }
       return worst;
     } catch (IOException e) {
@@ -79,14 +79,16 @@ public final class Verify {
   }
 
   /** Reads the external heads and trusted keys from these files. */
-  public static Outside outside(Optional<Path> heads, Optional<Path> keys) throws IOException {
+  public static ExternalHeadStore readExternalHeads(Optional<Path> heads, Optional<Path> keys)
+      throws IOException {
     if (heads.isEmpty() && keys.isEmpty()) {
-      return Outside.none();
+      return ExternalHeadStore.none();
     }
-    List<SignedHead> all = heads.isPresent() ? SignedHead.parse(text(heads.get())) : List.of();
-    return Outside.of(
+    List<SignedTreeHead> all =
+        heads.isPresent() ? SignedTreeHead.parse(text(heads.get())) : List.of();
+    return ExternalHeadStore.of(
         all,
-        keys.isPresent() ? Optional.of(PublicKeyOf.parse(text(keys.get()))) : Optional.empty());
+        keys.isPresent() ? Optional.of(VerificationKey.parse(text(keys.get()))) : Optional.empty());
   }
 
   private static String text(Path file) throws IOException {

@@ -9,7 +9,8 @@ import org.candour.body.Attendee;
  *
  * @param of the party they must belong to; empty for any member
  */
-public record AtLeast(int count, Optional<Party> of, Remote remote) implements Quorum {
+public record AtLeast(int count, Optional<QuorumParty> of, RemoteAttendanceRule remote)
+    implements Quorum {
   public AtLeast {
     if (count < 1) {
       throw new IllegalArgumentException("a quorum asks for at least one person");
@@ -17,14 +18,14 @@ public record AtLeast(int count, Optional<Party> of, Remote remote) implements Q
   }
 
   @Override
-  public QuorumVerdict judge(List<Attendee> present, Filled filled) {
-    Headcount counted = Counted.among(present, remote);
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
+    Headcount counted = QuorumHeadcounts.among(present, remote);
     return QuorumVerdict.of(
-        List.of(need(of.map(counted::who).orElse(counted.heads()))), counted.notCounted());
+        List.of(need(of.map(counted::membersOf).orElse(counted.heads()))), counted.notCounted());
   }
 
-  private Need need(List<CountedPerson> here) {
-    return People.need(count, here, from());
+  private QuorumRequirement need(List<CountedPerson> here) {
+    return MemberCountRequirements.need(count, here, from());
   }
 
   private String from() {
@@ -33,11 +34,11 @@ public record AtLeast(int count, Optional<Party> of, Remote remote) implements Q
 
   @Override
   public String words() {
-    return "At least " + People.members(count) + from() + ".";
+    return "At least " + MemberCountRequirements.members(count) + from() + ".";
   }
 
   @Override
-  public Optional<Remote> online() {
+  public Optional<RemoteAttendanceRule> remoteRule() {
     return Optional.of(remote);
   }
 }

@@ -19,7 +19,7 @@ public record CountedPerson(List<Attendee> seats) {
     return seats.stream().flatMap(seat -> seat.agency().stream()).findFirst();
   }
 
-  boolean is(Party party) {
-    return seats.stream().anyMatch(party::is);
+  boolean belongsTo(QuorumParty party) {
+    return seats.stream().anyMatch(party::includes);
   }
 }

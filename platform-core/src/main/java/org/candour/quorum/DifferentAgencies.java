@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.candour.body.Attendee;
 
 /** A quorum of members from a minimum number of different agencies. Each agency counts once. */
-public record DifferentAgencies(int count, Remote remote) implements Quorum {
+public record DifferentAgencies(int count, RemoteAttendanceRule remote) implements Quorum {
   public DifferentAgencies {
     if (count < 2) {
       throw new IllegalArgumentException("different agencies are at least two");
@@ -13,8 +13,8 @@ public record DifferentAgencies(int count, Remote remote) implements Quorum {
   }
 
   @Override
-  public QuorumVerdict judge(List<Attendee> present, Filled filled) {
-    Headcount counted = Counted.among(present, remote);
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
+    Headcount counted = QuorumHeadcounts.among(present, remote);
     List<String> agencies =
         counted.heads().stream().flatMap(head -> head.agency().stream()).distinct().toList();
     int here = agencies.size();
@@ -24,8 +24,8 @@ public record DifferentAgencies(int count, Remote remote) implements Quorum {
             + (here == 1 ? " agency are here; " : " different agencies are here; ")
             + count
             + " needed.";
-    Need need =
-        new Need(
+    QuorumRequirement need =
+        new QuorumRequirement(
             count + " different agencies",
             count,
             here,
@@ -45,7 +45,7 @@ public record DifferentAgencies(int count, Remote remote) implements Quorum {
   }
 
   @Override
-  public Optional<Remote> online() {
+  public Optional<RemoteAttendanceRule> remoteRule() {
     return Optional.of(remote);
   }
 }

@@ -13,7 +13,7 @@ import org.candour.body.Attendee;
 import org.candour.tenancy.PersonId;
 
 /** The attendees who count, each once, and the reasons why the others do not. */
-public record Headcount(List<CountedPerson> heads, List<NotCounted> notCounted) {
+public record Headcount(List<CountedPerson> heads, List<UncountedAttendee> notCounted) {
   public Headcount {
     heads = List.copyOf(heads);
     notCounted = List.copyOf(notCounted);
@@ -27,56 +27,61 @@ public record Headcount(List<CountedPerson> heads, List<NotCounted> notCounted) 
    */
   public static Headcount of(List<Attendee> present, Function<Attendee, Optional<String>> refusal) {
     Map<PersonId, List<Attendee>> seated = new LinkedHashMap<>();
-    List<NotCounted> out = new ArrayList<>();
+    List<UncountedAttendee> out = new ArrayList<>();
     List<Attendee> inOrder =
         present.stream().distinct().sorted(Comparator.comparing(Attendee::as)).toList();
-    for (Attendee one : inOrder) {
+    for (Attendee attendee : inOrder) {
       Optional<String> why =
-          notSeated(one).or(() -> refusal.apply(one)).or(() -> full(one, seated));
-      why.or(() -> twice(one, seated)).ifPresent(words -> out.add(new NotCounted(one, words)));
+          notSeated(attendee)
+              .or(() -> refusal.apply(attendee))
+              .or(() -> seatAlreadyFilled(attendee, seated));
+      why.or(() -> alreadyCounted(attendee, seated))
+          .ifPresent(words -> out.add(new UncountedAttendee(attendee, words)));
       if (why.isEmpty()) {
-        seated.computeIfAbsent(one.person(), p -> new ArrayList<>()).add(one);
+        seated.computeIfAbsent(attendee.person(), person -> new ArrayList<>()).add(attendee);
       }
     }
     return new Headcount(seated.values().stream().map(CountedPerson::new).toList(), out);
   }
 
-  private static Optional<String> notSeated(Attendee one) {
-    if (!one.as().seated()) {
-      return Optional.of("is " + one.as().words() + ", not a member");
+  private static Optional<String> notSeated(Attendee attendee) {
+    if (!attendee.as().seated()) {
+      return Optional.of("is " + attendee.as().words() + ", not a member");
     }
-    if (one.seat().isEmpty()) {
+    if (attendee.seat().isEmpty()) {
       return Optional.of("holds no seat for this case");
     }
-    return one.proxyOfAnotherAgency()
+    return attendee.proxyOfAnotherAgency()
         ? Optional.of("acts for another agency than the one whose seat it is")
         : Optional.empty();
   }
 
-  private static Optional<String> full(Attendee one, Map<PersonId, List<Attendee>> seated) {
-    long there =
+  private static Optional<String> seatAlreadyFilled(
+      Attendee attendee, Map<PersonId, List<Attendee>> seated) {
+    long occupied =
         seated.values().stream()
             .flatMap(List::stream)
-            .filter(other -> other.seat().equals(one.seat()))
+            .filter(other -> other.seat().equals(attendee.seat()))
             .count();
-    if (there < one.terms().places()) {
+    if (occupied < attendee.terms().places()) {
       return Optional.empty();
     }
     return Optional.of(
-        one.as() == AttendanceClass.DEPUTY
+        attendee.as() == AttendanceClass.DEPUTY
             ? "deputises for a member who is here; the two count once"
             : "sits in a seat that is already filled");
   }
 
-  private static Optional<String> twice(Attendee one, Map<PersonId, List<Attendee>> seated) {
-    return seated.containsKey(one.person())
+  private static Optional<String> alreadyCounted(
+      Attendee attendee, Map<PersonId, List<Attendee>> seated) {
+    return seated.containsKey(attendee.person())
         ? Optional.of("sits in two seats and counts once")
         : Optional.empty();
   }
 
   /** Returns the counted people who belong to the party. */
-  List<CountedPerson> who(Party party) {
-    return heads.stream().filter(head -> head.is(party)).toList();
+  List<CountedPerson> membersOf(QuorumParty party) {
+    return heads.stream().filter(head -> head.belongsTo(party)).toList();
   }
 
   public static List<String> names(Stream<CountedPerson> heads) {

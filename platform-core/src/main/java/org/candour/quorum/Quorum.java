@@ -12,20 +12,26 @@ import org.candour.body.Attendee;
  * other than their own.
  */
 public sealed interface Quorum
-    permits EachOf, AtLeast, DifferentAgencies, Capped, ShareOfFilled, Together, QuorumNotSet {
+    permits EachOf,
+        AtLeast,
+        DifferentAgencies,
+        CappedQuorum,
+        ShareOfFilled,
+        CombinedQuorum,
+        QuorumNotSet {
   /** Evaluates the quorum for these attendees and this seat occupancy. */
-  QuorumVerdict judge(List<Attendee> present, Filled filled);
+  QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled);
 
   /** Evaluates the quorum when seat occupancy is unknown. */
-  default QuorumVerdict judge(List<Attendee> present) {
-    return judge(present, Filled.notKnown());
+  default QuorumVerdict evaluate(List<Attendee> present) {
+    return evaluate(present, SeatOccupancy.notKnown());
   }
 
   /** Describes the requirement. */
   String words();
 
   /** Returns whether remote attendees count; empty if no quorum is set. */
-  Optional<Remote> online();
+  Optional<RemoteAttendanceRule> remoteRule();
 
   /** Returns the component quorums of a combined quorum. */
   default List<Quorum> parts() {

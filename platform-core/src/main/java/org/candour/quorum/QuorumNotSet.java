@@ -16,26 +16,28 @@ public record QuorumNotSet(Optional<Quorum> recommended, boolean adopted) implem
   }
 
   @Override
-  public QuorumVerdict judge(List<Attendee> present, Filled filled) {
-    Optional<QuorumVerdict> would = recommended.map(quorum -> quorum.judge(present, filled));
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
+    Optional<QuorumVerdict> would = recommended.map(quorum -> quorum.evaluate(present, filled));
     if (adopted && would.isPresent()) {
       return would.get();
     }
     return new QuorumVerdict(
         QuorumVerdict.State.NOT_SET,
-        QuorumVerdict.NOT_SET + would.map(this::would).orElse(""),
+        QuorumVerdict.NOT_SET + would.map(this::recommendationResult).orElse(""),
         would.map(QuorumVerdict::needs).orElse(List.of()),
         would.map(QuorumVerdict::notCounted).orElse(List.of()));
   }
 
-  private String would(QuorumVerdict would) {
+  private String recommendationResult(QuorumVerdict would) {
     return recommendation()
         + (would.allows() ? " That would be met." : " That would not be met.")
         + " It binds only once the partnership adopts it.";
   }
 
   private String recommendation() {
-    return recommended.map(quorum -> " Recommended: " + Sentence.within(quorum.words())).orElse("");
+    return recommended
+        .map(quorum -> " Recommended: " + Sentence.uncapitalise(quorum.words()))
+        .orElse("");
   }
 
   @Override
@@ -46,7 +48,7 @@ public record QuorumNotSet(Optional<Quorum> recommended, boolean adopted) implem
   }
 
   @Override
-  public Optional<Remote> online() {
-    return recommended.flatMap(Quorum::online);
+  public Optional<RemoteAttendanceRule> remoteRule() {
+    return recommended.flatMap(Quorum::remoteRule);
   }
 }

@@ -11,7 +11,7 @@ import org.candour.rule.Sentence;
  * @param notCounted the attendees who do not count
  */
 public record QuorumVerdict(
-    State state, String says, List<Need> needs, List<NotCounted> notCounted) {
+    State state, String says, List<QuorumRequirement> needs, List<UncountedAttendee> notCounted) {
   static final String NOT_SET = "Quorum is not set by this framework.";
 
   public QuorumVerdict {
@@ -35,7 +35,7 @@ public record QuorumVerdict(
    * Returns the verdict when no seat holder is present, in which case nothing can be decided
    * whatever the quorum.
    */
-  public QuorumVerdict withNobody() {
+  public QuorumVerdict withNoMembersPresent() {
     return allows()
         ? new QuorumVerdict(
             State.NOT_QUORATE,
@@ -45,31 +45,32 @@ public record QuorumVerdict(
         : this;
   }
 
-  static QuorumVerdict of(List<Need> needs, List<NotCounted> notCounted) {
+  static QuorumVerdict of(List<QuorumRequirement> needs, List<UncountedAttendee> notCounted) {
     if (needs.isEmpty()) {
       return new QuorumVerdict(State.NOT_SET, NOT_SET, needs, notCounted);
     }
-    boolean met = needs.stream().allMatch(Need::met);
+    boolean met = needs.stream().allMatch(QuorumRequirement::met);
     return new QuorumVerdict(
-        met ? State.QUORATE : State.NOT_QUORATE, words(met, needs), needs, notCounted);
+        met ? State.QUORATE : State.NOT_QUORATE, explain(met, needs), needs, notCounted);
   }
 
-  private static String words(boolean met, List<Need> needs) {
+  private static String explain(boolean met, List<QuorumRequirement> needs) {
     List<String> says = new ArrayList<>();
     says.add((met ? "Quorate" : "Not quorate") + headline(needs) + ".");
     needs.stream()
         .filter(n -> met ? !n.representative() : !n.met())
-        .map(Need::says)
+        .map(QuorumRequirement::says)
         .forEach(says::add);
     if (!met) {
-      List<String> mend = needs.stream().filter(n -> !n.met()).map(Need::toMend).toList();
-      says.add("To become quorate you need " + Sentence.and(mend) + ".");
+      List<String> missing =
+          needs.stream().filter(n -> !n.met()).map(QuorumRequirement::toMend).toList();
+      says.add("To become quorate you need " + Sentence.and(missing) + ".");
     }
     return String.join(" ", says);
   }
 
-  private static String headline(List<Need> needs) {
-    long asked = needs.stream().filter(Need::representative).count();
+  private static String headline(List<QuorumRequirement> needs) {
+    long asked = needs.stream().filter(QuorumRequirement::representative).count();
     long here = needs.stream().filter(n -> n.representative() && n.met()).count();
     String noun = asked == 1 ? " representative " : " representatives ";
     return asked == 0

@@ -25,7 +25,7 @@ public record SeatClass(Optional<String> tag, boolean others, String label) {
   }
 
   /** Returns whether a seat with these tags is in the subset. */
-  public boolean has(Set<String> seatTags) {
+  public boolean includes(Set<String> seatTags) {
     return tag.map(t -> seatTags.contains(t) != others).orElse(true);
   }
 

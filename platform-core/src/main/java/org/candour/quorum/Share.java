@@ -23,7 +23,7 @@ public record Share(int part, int whole) {
     return all - capped;
   }
 
-  String words() {
+  String describe() {
     return part == 1 && whole == 2 ? "half" : part + " in " + whole;
   }
 }

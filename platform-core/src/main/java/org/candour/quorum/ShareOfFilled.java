@@ -10,27 +10,31 @@ import org.candour.rule.Sentence;
  * ignored, so a body that cannot fill them can still meet. A class with no holders requires no
  * attendees, but a whole body always requires at least one.
  */
-public record ShareOfFilled(Bar bar, SeatClass of, Remote remote) implements Quorum {
+public record ShareOfFilled(Threshold bar, SeatClass of, RemoteAttendanceRule remote)
+    implements Quorum {
   @Override
-  public QuorumVerdict judge(List<Attendee> present, Filled filled) {
-    Headcount counted = Counted.among(present, remote);
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
+    Headcount counted = QuorumHeadcounts.among(present, remote);
     List<CountedPerson> here =
         counted.heads().stream()
-            .filter(head -> head.seats().stream().anyMatch(one -> of.has(one.seatTags())))
+            .filter(
+                head ->
+                    head.seats().stream().anyMatch(attendee -> of.includes(attendee.seatTags())))
             .toList();
     return QuorumVerdict.of(
-        List.of(filled.known() ? need(here, filled.in(of)) : notKnown(here)), counted.notCounted());
+        List.of(filled.known() ? need(here, filled.holdersIn(of)) : notKnown(here)),
+        counted.notCounted());
   }
 
-  private Need need(List<CountedPerson> here, int filled) {
+  private QuorumRequirement need(List<CountedPerson> here, int filled) {
     int needed = of.tag().isEmpty() ? Math.max(1, bar.needed(filled)) : bar.needed(filled);
     List<String> names = Headcount.names(here.stream());
-    String says = here.size() + " here of the " + needed + " needed: " + asks(filled);
+    String says = here.size() + " here of the " + needed + " needed: " + requirementText(filled);
     int more = Math.max(0, needed - here.size());
-    return new Need(label(), needed, here.size(), names, says, more(more), false);
+    return new QuorumRequirement(label(), needed, here.size(), names, says, more(more), false);
   }
 
-  private String asks(int filled) {
+  private String requirementText(int filled) {
     return bar.words() + " of the " + filled + " filled " + of.words() + ".";
   }
 
@@ -38,9 +42,9 @@ public record ShareOfFilled(Bar bar, SeatClass of, Remote remote) implements Quo
     return count + (count == 1 ? " more person in " : " more people in ") + of.words();
   }
 
-  private Need notKnown(List<CountedPerson> here) {
+  private QuorumRequirement notKnown(List<CountedPerson> here) {
     String says = "It is not known how many " + of.words() + " are filled.";
-    return new Need(
+    return new QuorumRequirement(
         label(),
         here.size() + 1,
         here.size(),
@@ -56,11 +60,11 @@ public record ShareOfFilled(Bar bar, SeatClass of, Remote remote) implements Quo
 
   @Override
   public String words() {
-    return Sentence.start(label()) + ".";
+    return Sentence.capitalise(label()) + ".";
   }
 
   @Override
-  public Optional<Remote> online() {
+  public Optional<RemoteAttendanceRule> remoteRule() {
     return Optional.of(remote);
   }
 }

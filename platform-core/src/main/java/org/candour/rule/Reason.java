@@ -53,7 +53,7 @@ public record Reason(
   }
 
   /** Returns a copy with this remedy. */
-  public Reason toMend(String whatToDo) {
+  public Reason withRemedy(String whatToDo) {
     return new Reason(kind, says, Optional.of(whatToDo), rule, field);
   }
 
@@ -63,7 +63,7 @@ public record Reason(
   }
 
   /** Returns a copy that cites this rule. */
-  public Reason restingOn(Rule its) {
-    return new Reason(kind, says, remedy, Optional.of(its), field);
+  public Reason withRule(Rule rule) {
+    return new Reason(kind, says, remedy, Optional.of(rule), field);
   }
 }

@@ -15,7 +15,7 @@ public record Rule(
     Enforcement level,
     Citation cites,
     Optional<String> assumed,
-    Optional<SetAside> setAside) {
+    Optional<OverrideAuthority> setAside) {
 
   /** Creates a rule with no restriction on who may override it. */
   public Rule(RuleId id, String says, Enforcement level, Citation cites, Optional<String> assumed) {

@@ -19,12 +19,12 @@ public final class Sentence {
     return join(items, " or ");
   }
 
-  public static String start(String text) {
+  public static String capitalise(String text) {
     return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.UK) + text.substring(1);
   }
 
   /** Lower-cases the first letter, for use after a colon. */
-  public static String within(String text) {
+  public static String uncapitalise(String text) {
     return text.isEmpty() ? text : text.substring(0, 1).toLowerCase(Locale.UK) + text.substring(1);
   }
 
@@ -34,7 +34,7 @@ public final class Sentence {
   }
 
   /** Adds a full stop if needed, so that another sentence can follow user input. */
-  public static String end(String text) {
+  public static String withFullStop(String text) {
     String typed = text.strip();
     return typed.isEmpty() || typed.matches("(?s).*[.!?…]") ? typed : typed + ".";
   }

@@ -16,21 +16,21 @@ import org.eclipse.microprofile.config.Config;
  *     candour.session.form-kept}, 6 hours)
  */
 public record SessionLimits(Duration idle, Duration longest, Duration warning, Duration kept) {
-  private static final Duration LEAST = Duration.ofSeconds(1);
+  private static final Duration MINIMUM = Duration.ofSeconds(1);
 
   public SessionLimits {
-    if (idle.compareTo(LEAST) < 0
+    if (idle.compareTo(MINIMUM) < 0
         || longest.compareTo(idle) < 0
         || warning.isNegative()
         || warning.compareTo(idle) >= 0
-        || kept.compareTo(LEAST) < 0) {
+        || kept.compareTo(MINIMUM) < 0) {
       throw new IllegalArgumentException(
           "candour.session.warning must be shorter than candour.session.idle, and that no longer"
               + " than candour.session.longest; each is written like PT30M.");
     }
   }
 
-  static SessionLimits by(Config config) {
+  static SessionLimits fromConfig(Config config) {
     return new SessionLimits(
         of(config, "candour.session.idle", Duration.ofMinutes(30)),
         of(config, "candour.session.longest", Duration.ofHours(10)),
@@ -44,11 +44,11 @@ public record SessionLimits(Duration idle, Duration longest, Duration warning, D
 
   /** The CDI producer of the configured limits. */
   @ApplicationScoped
-  static class Given {
+  static class Producer {
     @Produces
     @Dependent
     SessionLimits limits(Config config) {
-      return by(config);
+      return fromConfig(config);
     }
   }
 }

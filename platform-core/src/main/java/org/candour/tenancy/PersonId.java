@@ -9,17 +9,17 @@ public record PersonId(String value) {
   public static final int LONGEST = 80;
 
   public PersonId {
-    if (!possible(value)) {
+    if (!isValid(value)) {
       throw new IllegalArgumentException("a person id has 1 to 80 characters");
     }
   }
 
   /** Parses an id, or returns empty if it is invalid. */
   public static Optional<PersonId> of(@Nullable String value) {
-    return Optional.ofNullable(value).filter(PersonId::possible).map(PersonId::new);
+    return Optional.ofNullable(value).filter(PersonId::isValid).map(PersonId::new);
   }
 
-  private static boolean possible(String value) {
+  private static boolean isValid(String value) {
     return !value.isBlank() && value.length() <= LONGEST;
   }
 

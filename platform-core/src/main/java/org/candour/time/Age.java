@@ -23,7 +23,7 @@ public record Age(int years) {
         : Optional.of(new Age((int) ChronoUnit.YEARS.between(born, day)));
   }
 
-  public boolean under(int age) {
+  public boolean isUnder(int age) {
     return years < age;
   }
 }

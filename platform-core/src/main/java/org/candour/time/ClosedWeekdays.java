@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class ClosedWeekdays extends AbstractMap<LocalDate, String> {
   private final NavigableMap<LocalDate, String> inOrder;
   private final Map<LocalDate, String> byDay;
-  private final Map<Set<LocalDate>, ClosedWeekdays> fewer = new ConcurrentHashMap<>();
+  private final Map<Set<LocalDate>, ClosedWeekdays> reducedCache = new ConcurrentHashMap<>();
 
   private ClosedWeekdays(Map<LocalDate, String> days) {
     NavigableMap<LocalDate, String> weekdays = new TreeMap<>(days);
-    weekdays.keySet().removeIf(WorkingCalendar::weekend);
+    weekdays.keySet().removeIf(WorkingCalendar::isWeekend);
     this.inOrder = Collections.unmodifiableNavigableMap(weekdays);
     this.byDay = new HashMap<>(weekdays);
   }
@@ -34,7 +34,7 @@ final class ClosedWeekdays extends AbstractMap<LocalDate, String> {
   }
 
   ClosedWeekdays without(Set<LocalDate> days) {
-    return fewer.computeIfAbsent(
+    return reducedCache.computeIfAbsent(
         days,
         open -> {
           Map<LocalDate, String> others = new HashMap<>(byDay);
@@ -44,10 +44,10 @@ final class ClosedWeekdays extends AbstractMap<LocalDate, String> {
   }
 
   /** Returns the closed weekdays in a range with an exclusive end. */
-  List<Skipped> between(LocalDate from, LocalDate until) {
-    List<Skipped> all = new ArrayList<>();
+  List<SkippedDay> between(LocalDate from, LocalDate until) {
+    List<SkippedDay> all = new ArrayList<>();
     if (from.isBefore(until)) {
-      inOrder.subMap(from, until).forEach((day, name) -> all.add(new Skipped(day, name)));
+      inOrder.subMap(from, until).forEach((day, name) -> all.add(new SkippedDay(day, name)));
     }
     return List.copyOf(all);
   }

@@ -7,12 +7,12 @@ package org.candour.time;
 public record Days(int count) implements Limit {
 
   public Days {
-    Amount.check(count, 0);
+    LimitAmounts.check(count, 0);
   }
 
   @Override
-  public Reckoning from(When anchor, WorkingCalendar calendar) {
-    return Reckoning.endingOn(anchor.day().plusDays(count), anchor, this, calendar);
+  public DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar) {
+    return DeadlineCalculation.endingOn(anchor.day().plusDays(count), anchor, this, calendar);
   }
 
   @Override
@@ -21,12 +21,12 @@ public record Days(int count) implements Limit {
   }
 
   @Override
-  public String how(Reckoning reckoning) {
-    return count == 0 ? "the day itself" : Limit.super.how(reckoning);
+  public String explain(DeadlineCalculation reckoning) {
+    return count == 0 ? "the day itself" : Limit.super.explain(reckoning);
   }
 
   @Override
   public String words() {
-    return Amount.words(count, "day");
+    return LimitAmounts.format(count, "day");
   }
 }

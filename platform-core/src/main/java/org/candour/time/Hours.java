@@ -15,35 +15,42 @@ import java.util.List;
 public record Hours(int count) implements Limit {
 
   public Hours {
-    Amount.check(count, 0);
+    LimitAmounts.check(count, 0);
   }
 
   @Override
-  public Reckoning from(When anchor, WorkingCalendar calendar) {
+  public DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar) {
     Instant full = anchor.start().plus(Duration.ofHours(count));
     // Counted from the start of a day, the end is exclusive, so 24 hours end exactly where the next
     // day begins.
     Instant tooLate = anchor.dayOnly() ? full : full.plus(1, ChronoUnit.MICROS);
     Instant last = tooLate.minus(1, ChronoUnit.MICROS);
-    return new Reckoning(
-        anchor, this, Civil.dayOf(last), tooLate, List.of(), false, anchor.dayOnly(), calendar);
+    return new DeadlineCalculation(
+        anchor,
+        this,
+        LondonTime.dayOf(last),
+        tooLate,
+        List.of(),
+        false,
+        anchor.dayOnly(),
+        calendar);
   }
 
   @Override
   public String words() {
-    return Amount.words(count, "hour");
+    return LimitAmounts.format(count, "hour");
   }
 
   @Override
-  public String how(Reckoning reckoning) {
-    When anchor = reckoning.anchor();
+  public String explain(DeadlineCalculation reckoning) {
+    EventTime anchor = reckoning.anchor();
     return anchor.dayOnly()
         ? words() + " from the start of " + anchor.words() + ", because the hour is not known"
         : words() + " after " + anchor.words();
   }
 
   @Override
-  public boolean toTheMoment() {
+  public boolean endsAtExactTime() {
     return true;
   }
 }

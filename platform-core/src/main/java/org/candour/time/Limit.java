@@ -10,24 +10,24 @@ public sealed interface Limit
         Days,
         Weeks,
         Months,
-        NotCounting,
+        LimitExcludingMonths,
         OfficeDaysCount,
-        Before,
-        Including,
+        BackwardLimit,
+        InclusiveLimit,
         UntilTime {
 
   /** The maximum count of any unit. */
   int MOST = 10_000;
 
   /** Calculates the deadline from an anchor, using a working calendar. */
-  Reckoning from(When anchor, WorkingCalendar calendar);
+  DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar);
 
   /** Describes the amount: 15 working days. */
   String words();
 
   /** Explains how a deadline was calculated: 6 months after 31 August 2026. */
-  default String how(Reckoning reckoning) {
-    return words() + " after " + Civil.words(reckoning.anchor().day());
+  default String explain(DeadlineCalculation reckoning) {
+    return words() + " after " + LondonTime.format(reckoning.anchor().day());
   }
 
   /** Describes the amount relative to an event: 6 months after the referral. */
@@ -36,7 +36,7 @@ public sealed interface Limit
   }
 
   /** Returns whether it ends at a time of day rather than at the end of a day. */
-  default boolean toTheMoment() {
+  default boolean endsAtExactTime() {
     return false;
   }
 
@@ -44,7 +44,7 @@ public sealed interface Limit
    * Returns this limit for use as an extension. The starting day has already been counted, and
    * counting it again would make the extension a day short.
    */
-  default Limit further() {
+  default Limit asExtension() {
     return this;
   }
 
@@ -54,7 +54,7 @@ public sealed interface Limit
   }
 
   /** Returns the equivalent limit in which office closures do not count as working days. */
-  default Limit byTheOffice() {
+  default Limit skippingClosures() {
     return this;
   }
 }

@@ -11,22 +11,23 @@ import java.time.LocalDate;
  */
 public record Months(int count, boolean andAHalf) implements Limit {
 
-  private static final int HALF = 15;
+  private static final int HALF_MONTH_DAYS = 15;
 
   public Months {
-    Amount.check(count, 0);
+    LimitAmounts.check(count, 0);
   }
 
   @Override
-  public Reckoning from(When anchor, WorkingCalendar calendar) {
+  public DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar) {
     LocalDate whole = anchor.day().plusMonths(count);
-    return Reckoning.endingOn(andAHalf ? whole.plusDays(HALF) : whole, anchor, this, calendar);
+    return DeadlineCalculation.endingOn(
+        andAHalf ? whole.plusDays(HALF_MONTH_DAYS) : whole, anchor, this, calendar);
   }
 
   @Override
   public String words() {
     if (!andAHalf) {
-      return Amount.words(count, "month");
+      return LimitAmounts.format(count, "month");
     }
     return count == 0 ? "half a month" : count + " and a half months";
   }

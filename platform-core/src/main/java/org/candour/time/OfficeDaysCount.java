@@ -5,7 +5,7 @@ package org.candour.time;
  * still count as working days. Bank holidays do not.
  */
 public record OfficeDaysCount(Limit of) implements Limit {
-  private static final String SAYS = " (counting days on which the office is closed)";
+  private static final String SUFFIX = " (counting days on which the office is closed)";
 
   public OfficeDaysCount {
     if (!inWorkingDays(of)) {
@@ -15,42 +15,43 @@ public record OfficeDaysCount(Limit of) implements Limit {
 
   /** A limit in words without the remark on closed days, wherever that is nested in it. */
   public static String bareWords(Limit limit) {
-    return limit.words().replace(SAYS, "");
+    return limit.words().replace(SUFFIX, "");
   }
 
   /** Returns whether a limit skips non-working days. */
   public static boolean inWorkingDays(Limit limit) {
     return limit instanceof WorkingDays
-        || (limit instanceof NotCounting its && its.of() instanceof WorkingDays);
+        || (limit instanceof LimitExcludingMonths limitExcludingMonths
+            && limitExcludingMonths.of() instanceof WorkingDays);
   }
 
   @Override
-  public Reckoning from(When anchor, WorkingCalendar calendar) {
-    Reckoning its = of.from(anchor, calendar.withOfficeOpen());
-    return new Reckoning(
+  public DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar) {
+    DeadlineCalculation deadlineCalculation = of.from(anchor, calendar.withOfficeOpen());
+    return new DeadlineCalculation(
         anchor,
         this,
-        its.day(),
-        its.tooLateFrom(),
-        its.skipped(),
-        its.provisional(),
-        its.assumed(),
+        deadlineCalculation.day(),
+        deadlineCalculation.tooLateFrom(),
+        deadlineCalculation.skipped(),
+        deadlineCalculation.provisional(),
+        deadlineCalculation.assumed(),
         calendar);
   }
 
   @Override
   public String words() {
-    return of.words() + SAYS;
+    return of.words() + SUFFIX;
   }
 
   @Override
   public String since(String event) {
-    return of.since(event) + SAYS;
+    return of.since(event) + SUFFIX;
   }
 
   @Override
-  public String how(Reckoning reckoning) {
-    return of.how(reckoning.by(reckoning.calendar().withOfficeOpen())) + SAYS;
+  public String explain(DeadlineCalculation reckoning) {
+    return of.explain(reckoning.withCalendar(reckoning.calendar().withOfficeOpen())) + SUFFIX;
   }
 
   /** Counts extensions in the same way. */
@@ -60,12 +61,12 @@ public record OfficeDaysCount(Limit of) implements Limit {
   }
 
   @Override
-  public Limit further() {
-    return new OfficeDaysCount(of.further());
+  public Limit asExtension() {
+    return new OfficeDaysCount(of.asExtension());
   }
 
   @Override
-  public Limit byTheOffice() {
+  public Limit skippingClosures() {
     return of;
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  *     fixed from the first event
  */
 public record Recurrence(Limit period, boolean fromTheLast) {
-  private static final int FEWEST_ROUNDS = 10;
+  private static final int MIN_PERIODS = 10;
 
   public Recurrence {
     if (!mayRepeat(period)) {
@@ -27,7 +27,7 @@ public record Recurrence(Limit period, boolean fromTheLast) {
   }
 
   private static boolean fits(int count) {
-    return count > 0 && count <= Limit.MOST / FEWEST_ROUNDS;
+    return count > 0 && count <= Limit.MOST / MIN_PERIODS;
   }
 
   /**
@@ -37,13 +37,16 @@ public record Recurrence(Limit period, boolean fromTheLast) {
    * @param due the current deadline; empty if the task is done for this period
    * @param next the following deadline
    */
-  public record Rounds(List<Reckoning> missed, Optional<Reckoning> due, Reckoning next) {
-    public Rounds {
+  public record Occurrences(
+      List<DeadlineCalculation> missed,
+      Optional<DeadlineCalculation> due,
+      DeadlineCalculation next) {
+    public Occurrences {
       missed = List.copyOf(missed);
     }
 
     /** Returns the current deadline, or the next one if this period is done. */
-    public Reckoning soonest() {
+    public DeadlineCalculation soonest() {
       return due.orElse(next);
     }
   }
@@ -54,45 +57,47 @@ public record Recurrence(Limit period, boolean fromTheLast) {
    * @param first the start of the schedule
    * @param done the completion times, in any order
    */
-  public Rounds on(When today, When first, List<When> done, WorkingCalendar calendar) {
+  public Occurrences on(
+      EventTime today, EventTime first, List<EventTime> done, WorkingCalendar calendar) {
     return fromTheLast ? rolling(first, done, calendar) : fixed(today, first, done, calendar);
   }
 
-  private Rounds rolling(When first, List<When> done, WorkingCalendar calendar) {
-    When last = done.stream().reduce(first, (a, b) -> b.start().isAfter(a.start()) ? b : a);
-    return new Rounds(
+  private Occurrences rolling(EventTime first, List<EventTime> done, WorkingCalendar calendar) {
+    EventTime last = done.stream().reduce(first, (a, b) -> b.start().isAfter(a.start()) ? b : a);
+    return new Occurrences(
         List.of(), Optional.of(period.from(last, calendar)), times(2).from(last, calendar));
   }
 
-  private Rounds fixed(When today, When first, List<When> done, WorkingCalendar calendar) {
-    List<Reckoning> missed = new ArrayList<>();
+  private Occurrences fixed(
+      EventTime today, EventTime first, List<EventTime> done, WorkingCalendar calendar) {
+    List<DeadlineCalculation> missed = new ArrayList<>();
     int round = 1;
-    When begins = first;
-    Reckoning ends = times(round).from(first, calendar);
-    while (ends.late(today) && round < most()) {
+    EventTime begins = first;
+    DeadlineCalculation ends = times(round).from(first, calendar);
+    while (ends.isLate(today) && round < maxPeriods()) {
       if (!within(done, begins, ends)) {
         missed.add(ends);
       }
-      begins = new On(ends.day().plusDays(1));
+      begins = new OnDate(ends.day().plusDays(1));
       round++;
       ends = times(round).from(first, calendar);
     }
     boolean kept = within(done, begins, ends);
-    return new Rounds(
+    return new Occurrences(
         missed,
         kept ? Optional.empty() : Optional.of(ends),
         times(round + 1).from(first, calendar));
   }
 
-  private static boolean within(List<When> done, When begins, Reckoning ends) {
+  private static boolean within(List<EventTime> done, EventTime begins, DeadlineCalculation ends) {
     return done.stream()
-        .anyMatch(when -> !when.last().isBefore(begins.start()) && !ends.late(when));
+        .anyMatch(when -> !when.last().isBefore(begins.start()) && !ends.isLate(when));
   }
 
   /**
    * Returns the most periods that fit within a limit's maximum, leaving room to calculate two more.
    */
-  private int most() {
+  private int maxPeriods() {
     return Limit.MOST / count() - 2;
   }
 
@@ -114,8 +119,8 @@ public record Recurrence(Limit period, boolean fromTheLast) {
 
   /** Describes the recurrence: every 3 months, or every 3 months from when it was last done. */
   public String words() {
-    String one = period.words();
-    String every = "every " + (one.startsWith("1 ") ? one.substring(2) : one);
+    String periodText = period.words();
+    String every = "every " + (periodText.startsWith("1 ") ? periodText.substring(2) : periodText);
     return fromTheLast ? every + " from when it was last done" : every;
   }
 }

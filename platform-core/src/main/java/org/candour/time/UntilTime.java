@@ -10,49 +10,49 @@ import java.time.temporal.ChronoUnit;
 public record UntilTime(Limit of, LocalTime time) implements Limit {
 
   public UntilTime {
-    if (of.toTheMoment()) {
+    if (of.endsAtExactTime()) {
       throw new IllegalArgumentException("It ends at a moment already: " + of.words());
     }
   }
 
   @Override
-  public Reckoning from(When anchor, WorkingCalendar calendar) {
-    Reckoning its = of.from(anchor, calendar);
-    Instant last = its.day().atTime(time).atZone(Civil.LONDON).toInstant();
-    return new Reckoning(
+  public DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar) {
+    DeadlineCalculation deadlineCalculation = of.from(anchor, calendar);
+    Instant last = deadlineCalculation.day().atTime(time).atZone(LondonTime.LONDON).toInstant();
+    return new DeadlineCalculation(
         anchor,
         this,
-        its.day(),
+        deadlineCalculation.day(),
         last.plus(1, ChronoUnit.MICROS),
-        its.skipped(),
-        its.provisional(),
-        its.assumed(),
+        deadlineCalculation.skipped(),
+        deadlineCalculation.provisional(),
+        deadlineCalculation.assumed(),
         calendar);
   }
 
   @Override
   public String words() {
-    return of.words() + ", by " + Civil.words(time);
+    return of.words() + ", by " + LondonTime.format(time);
   }
 
   @Override
   public String since(String event) {
-    return of.since(event) + ", by " + Civil.words(time);
+    return of.since(event) + ", by " + LondonTime.format(time);
   }
 
   @Override
-  public String how(Reckoning reckoning) {
-    return of.how(reckoning);
+  public String explain(DeadlineCalculation reckoning) {
+    return of.explain(reckoning);
   }
 
   @Override
-  public boolean toTheMoment() {
+  public boolean endsAtExactTime() {
     return true;
   }
 
   @Override
-  public Limit further() {
-    return of.further();
+  public Limit asExtension() {
+    return of.asExtension();
   }
 
   @Override
@@ -61,7 +61,7 @@ public record UntilTime(Limit of, LocalTime time) implements Limit {
   }
 
   @Override
-  public Limit byTheOffice() {
-    return new UntilTime(of.byTheOffice(), time);
+  public Limit skippingClosures() {
+    return new UntilTime(of.skippingClosures(), time);
   }
 }

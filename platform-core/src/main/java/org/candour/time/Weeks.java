@@ -7,16 +7,16 @@ package org.candour.time;
 public record Weeks(int count) implements Limit {
 
   public Weeks {
-    Amount.check(count, 0);
+    LimitAmounts.check(count, 0);
   }
 
   @Override
-  public Reckoning from(When anchor, WorkingCalendar calendar) {
-    return Reckoning.endingOn(anchor.day().plusWeeks(count), anchor, this, calendar);
+  public DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar) {
+    return DeadlineCalculation.endingOn(anchor.day().plusWeeks(count), anchor, this, calendar);
   }
 
   @Override
   public String words() {
-    return Amount.words(count, "week");
+    return LimitAmounts.format(count, "week");
   }
 }

@@ -64,15 +64,15 @@ public record WorkingCalendar(
         .min(Comparator.naturalOrder());
   }
 
-  public boolean works(LocalDate day) {
-    return !weekend(day) && !closures.containsKey(day);
+  public boolean isWorkingDay(LocalDate day) {
+    return !isWeekend(day) && !closures.containsKey(day);
   }
 
   /**
    * Returns why a day is not a working day, such as Saturday or Christmas Day; empty if it is one.
    */
   public Optional<String> closed(LocalDate day) {
-    return weekend(day)
+    return isWeekend(day)
         ? Optional.of(day.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.UK))
         : Optional.ofNullable(closures.get(day));
   }
@@ -80,7 +80,7 @@ public record WorkingCalendar(
   /** Returns the first working day on or after this day. */
   public LocalDate onOrAfter(LocalDate day) {
     LocalDate found = day;
-    while (!works(found)) {
+    while (!isWorkingDay(found)) {
       found = found.plusDays(1);
     }
     return found;
@@ -96,7 +96,7 @@ public record WorkingCalendar(
   }
 
   /** Returns the closures in a range with an exclusive end, in date order. */
-  public List<Skipped> closedBetween(LocalDate from, LocalDate until) {
+  public List<SkippedDay> closedBetween(LocalDate from, LocalDate until) {
     return ClosedWeekdays.of(closures).between(from, until);
   }
 
@@ -104,22 +104,23 @@ public record WorkingCalendar(
    * Returns a copy with a partnership's closures added, under a new name and version. A day that is
    * already closed keeps its name.
    */
-  public WorkingCalendar alsoClosed(String itsName, int itsVersion, Map<LocalDate, String> days) {
+  public WorkingCalendar withClosures(String newName, int newVersion, Map<LocalDate, String> days) {
     Map<LocalDate, String> all = new TreeMap<>(days);
     all.putAll(closures);
     Set<LocalDate> own = new HashSet<>(days.keySet());
     own.removeAll(closures.keySet());
     own.addAll(office);
-    return new WorkingCalendar(itsName, itsVersion, all, knownUntil, own, meetings);
+    return new WorkingCalendar(newName, newVersion, all, knownUntil, own, meetings);
   }
 
-  public static boolean weekend(LocalDate day) {
+  public static boolean isWeekend(LocalDate day) {
     return day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) > 0;
   }
 
   /** Returns whether a range with an exclusive end contains a Saturday or Sunday. */
   static boolean weekendBetween(LocalDate from, LocalDate until) {
-    LocalDate first = weekend(from) ? from : from.with(TemporalAdjusters.next(DayOfWeek.SATURDAY));
+    LocalDate first =
+        isWeekend(from) ? from : from.with(TemporalAdjusters.next(DayOfWeek.SATURDAY));
     return first.isBefore(until);
   }
 

@@ -5,55 +5,56 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A limit in working days of a partnership's calendar. With {@link Counting#RECEIPT_IS_DAY_0} it
- * ends on the count-th working day after the anchor. With {@link Counting#RECEIPT_IS_DAY_1} the
- * anchor's day, or the next working day, is day 1.
+ * A limit in working days of a partnership's calendar. With {@link
+ * CountingConvention#RECEIPT_IS_DAY_0} it ends on the count-th working day after the anchor. With
+ * {@link CountingConvention#RECEIPT_IS_DAY_1} the anchor's day, or the next working day, is day 1.
  *
  * <p>Only working-day limits can be provisional, since the others do not depend on the calendar.
  */
-public record WorkingDays(int count, Counting counting) implements Limit {
+public record WorkingDays(int count, CountingConvention counting) implements Limit {
 
   public WorkingDays {
-    Amount.check(count, counting == Counting.RECEIPT_IS_DAY_1 ? 1 : 0);
+    LimitAmounts.check(count, counting == CountingConvention.RECEIPT_IS_DAY_1 ? 1 : 0);
   }
 
   @Override
-  public Reckoning from(When anchor, WorkingCalendar calendar) {
+  public DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar) {
     return inclusive() ? inclusive(anchor, calendar) : elapsed(anchor, calendar);
   }
 
   private boolean inclusive() {
-    return counting == Counting.RECEIPT_IS_DAY_1;
+    return counting == CountingConvention.RECEIPT_IS_DAY_1;
   }
 
-  private Reckoning elapsed(When anchor, WorkingCalendar calendar) {
-    return reckoning(anchor, calendar, calendar.after(anchor.day(), count));
+  private DeadlineCalculation elapsed(EventTime anchor, WorkingCalendar calendar) {
+    return calculation(anchor, calendar, calendar.after(anchor.day(), count));
   }
 
-  private Reckoning inclusive(When anchor, WorkingCalendar calendar) {
+  private DeadlineCalculation inclusive(EventTime anchor, WorkingCalendar calendar) {
     LocalDate first = calendar.onOrAfter(anchor.day());
-    return reckoning(anchor, calendar, calendar.after(first, count - 1));
+    return calculation(anchor, calendar, calendar.after(first, count - 1));
   }
 
-  private Reckoning reckoning(When anchor, WorkingCalendar calendar, LocalDate day) {
-    return new Reckoning(
+  private DeadlineCalculation calculation(
+      EventTime anchor, WorkingCalendar calendar, LocalDate day) {
+    return new DeadlineCalculation(
         anchor,
         this,
         day,
-        Civil.endOf(day),
+        LondonTime.endOf(day),
         calendar.closedBetween(firstThatMayCount(anchor), day),
         day.isAfter(calendar.knownUntil()),
         false,
         calendar);
   }
 
-  private LocalDate firstThatMayCount(When anchor) {
+  private LocalDate firstThatMayCount(EventTime anchor) {
     return inclusive() ? anchor.day() : anchor.day().plusDays(1);
   }
 
   @Override
   public String words() {
-    String amount = Amount.words(count, "working day");
+    String amount = LimitAmounts.format(count, "working day");
     return inclusive() ? amount + " (" + counting.words() + ")" : amount;
   }
 
@@ -65,39 +66,44 @@ public record WorkingDays(int count, Counting counting) implements Limit {
   }
 
   @Override
-  public String how(Reckoning reckoning) {
-    return (inclusive() ? howInclusive(reckoning) : howElapsed(reckoning)) + notCounting(reckoning);
+  public String explain(DeadlineCalculation reckoning) {
+    return (inclusive() ? explainInclusive(reckoning) : explainElapsed(reckoning))
+        + describeSkipped(reckoning);
   }
 
-  private String howElapsed(Reckoning reckoning) {
-    return words() + " after " + Civil.words(reckoning.anchor().day()) + " (counted as day 0)";
+  private String explainElapsed(DeadlineCalculation reckoning) {
+    return words()
+        + " after "
+        + LondonTime.format(reckoning.anchor().day())
+        + " (counted as day 0)";
   }
 
-  private String howInclusive(Reckoning reckoning) {
+  private String explainInclusive(DeadlineCalculation reckoning) {
     LocalDate receipt = reckoning.anchor().day();
     LocalDate first = reckoning.calendar().onOrAfter(receipt);
-    String day = "working day " + count + ", counting " + Civil.words(first) + " as day 1";
+    String day = "working day " + count + ", counting " + LondonTime.format(first) + " as day 1";
     return first.equals(receipt)
         ? day
-        : day + " because " + Civil.words(receipt) + " is not a working day";
+        : day + " because " + LondonTime.format(receipt) + " is not a working day";
   }
 
-  private String notCounting(Reckoning reckoning) {
-    return notCounting(firstThatMayCount(reckoning.anchor()), reckoning.day(), reckoning.skipped());
+  private String describeSkipped(DeadlineCalculation reckoning) {
+    return describeSkipped(
+        firstThatMayCount(reckoning.anchor()), reckoning.day(), reckoning.skipped());
   }
 
   /** Describes the days skipped in a range. */
-  static String notCounting(LocalDate from, LocalDate until, List<Skipped> skipped) {
+  static String describeSkipped(LocalDate from, LocalDate until, List<SkippedDay> skipped) {
     List<String> left = new ArrayList<>();
     if (WorkingCalendar.weekendBetween(from, until)) {
       left.add("weekends");
     }
-    skipped.forEach(one -> left.add(one.words()));
-    return left.isEmpty() ? "" : ", not counting " + Listing.of(left);
+    skipped.forEach(skippedDay -> left.add(skippedDay.words()));
+    return left.isEmpty() ? "" : ", not counting " + ListPhrase.of(left);
   }
 
   @Override
-  public Limit further() {
-    return new WorkingDays(count, Counting.RECEIPT_IS_DAY_0);
+  public Limit asExtension() {
+    return new WorkingDays(count, CountingConvention.RECEIPT_IS_DAY_0);
   }
 }

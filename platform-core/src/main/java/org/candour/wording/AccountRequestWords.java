@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.Roster;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.AccountConfirmationRequested;
-import org.candour.journal.Happening.AccountConfirmed;
-import org.candour.journal.Happening.AccountDeclined;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.AccountConfirmationRequested;
+import org.candour.journal.JournalEvent.AccountConfirmed;
+import org.candour.journal.JournalEvent.AccountDeclined;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -34,7 +34,7 @@ public record AccountRequestWords(Roster roster, Map<String, String> names) {
   }
 
   /** The heading of a history entry; empty for entries of other kinds. */
-  Optional<String> title(Happening event) {
+  Optional<String> title(JournalEvent event) {
     if (event instanceof AccountConfirmationRequested request) {
       return Optional.of("Account confirmation requested for " + nameOf(request.invited()));
     }
@@ -48,7 +48,7 @@ public record AccountRequestWords(Roster roster, Map<String, String> names) {
   }
 
   /** The text of a history entry; empty for entries of other kinds. */
-  Optional<List<String>> details(Happening event) {
+  Optional<List<String>> details(JournalEvent event) {
     if (event instanceof AccountConfirmationRequested request) {
       return Optional.of(
           List.of(

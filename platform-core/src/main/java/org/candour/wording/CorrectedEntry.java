@@ -5,49 +5,51 @@ import java.util.List;
 import java.util.Map;
 import org.candour.criteria.Value;
 import org.candour.framework.Framework;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.Corrected;
-import org.candour.time.When;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.time.EventTime;
 
 /**
  * An entry with later corrections applied.
  *
  * @param history the journal that contains it
  */
-public record CorrectedEntry(Entry entry, List<Entry> history) {
+public record CorrectedEntry(JournalEntry entry, List<JournalEntry> history) {
 
-  private List<Entry> corrections() {
+  private List<JournalEntry> corrections() {
     return history.stream()
-        .filter(Entry::effective)
+        .filter(JournalEntry::effective)
         .filter(e -> e.what() instanceof Corrected c && c.place() == entry.place())
         .toList();
   }
 
-  private static Corrected in(Entry correction) {
+  private static Corrected correctionEvent(JournalEntry correction) {
     return (Corrected) correction.what();
   }
 
   /** Returns whether it has been withdrawn. */
   public boolean withdrawn() {
-    return corrections().stream().anyMatch(e -> in(e).field().equals(Corrected.WITHDRAWN));
+    return corrections().stream()
+        .anyMatch(e -> correctionEvent(e).field().equals(Corrected.WITHDRAWN));
   }
 
   /** Returns its answers after corrections. */
   public Map<String, Value> answers() {
     Map<String, Value> answers = new HashMap<>(entry.what().answers());
-    for (Entry correction : corrections()) {
-      Corrected it = in(correction);
-      if (answers.containsKey(it.field()) && it.answers().containsKey(it.field())) {
-        answers.put(it.field(), it.answers().get(it.field()));
+    for (JournalEntry correction : corrections()) {
+      Corrected corrected = correctionEvent(correction);
+      if (answers.containsKey(corrected.field())
+          && corrected.answers().containsKey(corrected.field())) {
+        answers.put(corrected.field(), corrected.answers().get(corrected.field()));
       }
     }
     return answers;
   }
 
   /** Returns its event time after corrections. */
-  public When happened() {
+  public EventTime happened() {
     return corrections().stream()
-        .map(e -> in(e).answers().get(Corrected.HAPPENED))
+        .map(e -> correctionEvent(e).answers().get(Corrected.HAPPENED))
         .filter(v -> v != null && v.moment().isPresent())
         .map(v -> v.moment().orElseThrow())
         .reduce((first, second) -> second)
@@ -55,18 +57,21 @@ public record CorrectedEntry(Entry entry, List<Entry> history) {
   }
 
   /** Describes each correction. */
-  List<String> words(Framework framework) {
-    return corrections().stream().map(correction -> words(correction, framework)).toList();
+  List<String> describeCorrections(Framework framework) {
+    return corrections().stream()
+        .map(correction -> describeCorrections(correction, framework))
+        .toList();
   }
 
-  private String words(Entry correction, Framework framework) {
-    Corrected it = in(correction);
+  private String describeCorrections(JournalEntry correction, Framework framework) {
+    Corrected corrected = correctionEvent(correction);
     String by = "by entry " + correction.place();
-    return switch (it.field()) {
+    return switch (corrected.field()) {
       case Corrected.WITHDRAWN -> "Withdrawn " + by + ".";
       case Corrected.HAPPENED ->
           "When it happened was corrected " + by + ": " + happened().words() + ".";
-      default -> "“" + FrameworkNames.field(framework, it.field()) + "” was corrected " + by + ".";
+      default ->
+          "“" + FrameworkNames.field(framework, corrected.field()) + "” was corrected " + by + ".";
     };
   }
 }

@@ -11,7 +11,7 @@ import org.candour.body.appointment.WorksFor;
 import org.candour.form.Field;
 import org.candour.framework.Framework;
 import org.candour.journal.AttachedFile;
-import org.candour.journal.Happening;
+import org.candour.journal.JournalEvent;
 import org.candour.rule.Sentence;
 
 /** Looks up the framework's display names for the ids in entries. */
@@ -30,16 +30,16 @@ public final class FrameworkNames {
 
   /** Returns the label of a fact or question. */
   public static String field(Framework framework, String id) {
-    return framework.field(id).map(Field::label).orElseGet(() -> own(id));
+    return framework.field(id).map(Field::label).orElseGet(() -> builtInLabel(id));
   }
 
   /** Returns the label of a built-in answer that no framework defines. */
-  static String own(String id) {
+  static String builtInLabel(String id) {
     return switch (id) {
-      case Happening.AgenciesAsked.WORDS -> "Words of the business unit";
-      case Happening.Recommended.TEXT -> "Recommendation";
-      case Happening.ActionAgreed.TEXT -> "What is to be done";
-      case Happening.ActionReported.TEXT -> "What was done";
+      case JournalEvent.AgenciesAsked.WORDS -> "Words of the business unit";
+      case JournalEvent.Recommended.TEXT -> "Recommendation";
+      case JournalEvent.ActionAgreed.TEXT -> "What is to be done";
+      case JournalEvent.ActionReported.TEXT -> "What was done";
       case "reason", "why" -> "Reason";
       case AttachedFile.NAME -> "File";
       case AttachedFile.HASH -> "SHA-256 of the file";

@@ -32,31 +32,31 @@ class ChairTest {
 
   private static Attendee holding(String agency, String post) {
     return new Attendee(
-        Panel.person(post),
+        ReviewPanelFixture.person(post),
         Optional.of(agency),
         Set.of(),
         Set.of(post),
         Optional.of("seat"),
         Set.of(),
         AttendanceClass.MEMBER,
-        Mode.IN_ROOM,
+        MeetingMode.IN_ROOM,
         "The " + post,
         new SeatTerms("Seat", Optional.of(agency), 1, true, true));
   }
 
   /** Copies an attendee into a seat that neither counts towards the quorum nor votes. */
-  private static Attendee voiceless(Attendee one) {
+  private static Attendee asNonVoting(Attendee attendee) {
     return new Attendee(
-        one.person(),
-        one.agency(),
-        one.agencyTags(),
-        one.posts(),
-        one.seat(),
-        one.seatTags(),
-        one.as(),
-        one.mode(),
-        one.shownAs(),
-        new SeatTerms("Seat", one.agency(), 1, false, false));
+        attendee.person(),
+        attendee.agency(),
+        attendee.agencyTags(),
+        attendee.posts(),
+        attendee.seat(),
+        attendee.seatTags(),
+        attendee.as(),
+        attendee.mode(),
+        attendee.shownAs(),
+        new SeatTerms("Seat", attendee.agency(), 1, false, false));
   }
 
   @Nested
@@ -99,7 +99,7 @@ class ChairTest {
     }
 
     @Test
-    void is_one_of_the_two_while_nobody_has_said() {
+    void is_either_of_the_two_while_the_likelihood_is_unknown() {
       Chair chair = chair(Facts.none());
       assertEquals(Chair.State.NOT_KNOWN, chair.state());
       assertEquals(
@@ -170,11 +170,11 @@ class ChairTest {
     }
 
     @Test
-    void allows_whoever_comes_from_the_agency_whose_turn_it_is() {
+    void allows_any_member_from_the_agency_whose_turn_it_is() {
       Chair chair = rule.chair(Facts.none(), LocalDate.of(2020, 6, 1), REGISTER);
       assertTrue(chair.allows(holding("council", "anybody")));
       assertFalse(chair.allows(holding("police", "anybody")));
-      assertFalse(chair.allows(voiceless(holding("council", "anybody"))));
+      assertFalse(chair.allows(asNonVoting(holding("council", "anybody"))));
       assertEquals(
           "The chair passes round the agencies; this turn is the council's.", chair.says());
     }
@@ -199,7 +199,7 @@ class ChairTest {
                 ChairTurn.ofAgency("health")),
             Period.ofYears(1),
             LocalDate.of(2026, 4, 1),
-            Term.Ends.NORMALLY,
+            ChairTerm.Ends.NORMALLY,
             true);
 
     @Test
@@ -210,7 +210,7 @@ class ChairTest {
     }
 
     @Test
-    void lets_whoever_had_the_last_turn_stay_with_a_reason() {
+    void lets_the_previous_chair_stay_with_a_reason() {
       Chair chair = rule.chair(Facts.none(), day, REGISTER);
       assertTrue(chair.mayStay(holding("council", "director")));
       assertFalse(chair.mayStay(holding("health", "nurse")));
@@ -219,7 +219,7 @@ class ChairTest {
     }
 
     @Test
-    void names_the_next_where_the_one_whose_turn_it_is_has_an_interest() {
+    void skips_to_the_next_post_when_the_current_one_has_an_interest() {
       Chair chair = rule.chair(Facts.none(), day, REGISTER, Set.of(ChairTurn.ofPost("head")));
       assertTrue(chair.allows(holding("health", "nurse")));
       assertFalse(chair.allows(holding("council", "head")));
@@ -264,14 +264,14 @@ class ChairTest {
     }
 
     @Test
-    void and_not_while_the_chair_is_there() {
+    void does_not_chair_while_the_chair_is_present() {
       assertFalse(chair.allows(director, List.of(director, head)));
       assertTrue(chair.allows(head, List.of(director, head)));
     }
   }
 
   @Nested
-  class While_nobody_is_there_who_may {
+  class When_no_eligible_chair_is_present {
     private final Attendee head = holding("council", "head");
     private final Attendee director = holding("council", "director");
 
@@ -280,7 +280,7 @@ class ChairTest {
     }
 
     @Test
-    void one_of_those_with_a_seat_is_chosen() {
+    void a_seated_member_is_chosen() {
       Chair chair = chair(new ChairPost("head"));
 
       assertTrue(chair.leavesChoice(List.of(director)));
@@ -290,7 +290,7 @@ class ChairTest {
     }
 
     @Test
-    void nobody_is_where_the_framework_forbids_it() {
+    void no_chair_is_chosen_if_the_framework_forbids_it() {
       ChairRule alone = new ChairAlone(new ChairPost("head"));
 
       assertFalse(chair(alone).leavesChoice(List.of(director)));
@@ -309,10 +309,10 @@ class ChairTest {
         new ChairOneOf(
             List.of("director", "head"),
             Optional.of(
-                new Term(
+                new ChairTerm(
                     Period.ofYears(2),
                     Optional.of(LocalDate.of(2024, 1, 15)),
-                    Term.Ends.NORMALLY)));
+                    ChairTerm.Ends.NORMALLY)));
 
     @Test
     void says_when_it_ends() {
@@ -323,7 +323,7 @@ class ChairTest {
     }
 
     @Test
-    void says_that_it_has_ended_and_turns_nobody_of_the_set_away() {
+    void reports_an_expired_term_but_still_accepts_any_post_in_the_set() {
       Chair chair = rule.chair(Facts.none(), LocalDate.of(2026, 1, 15), REGISTER);
       assertTrue(
           chair
@@ -336,7 +336,7 @@ class ChairTest {
   }
 
   @Test
-  void a_framework_that_does_not_say_turns_nobody_away() {
+  void any_chair_is_accepted_when_the_framework_sets_no_rule() {
     Chair chair = new ChairNotSet().chair(Facts.none(), DAY, REGISTER);
     assertEquals("Who chairs is not set by this framework.", chair.says());
     assertEquals(Optional.empty(), chair.refusal(holding("anywhere", "anything")));

@@ -18,7 +18,7 @@ class RegisterTest {
         "Head of Service, Children          | Northshire Council          | false",
         "Council officer                    | Northshire Council          | false"
       })
-  void in_full_or_in_short_after_a_comma(String post, String agency, boolean says) {
-    assertEquals(says, Register.says(post, agency));
+  void in_full_or_abbreviated_after_a_comma(String post, String agency, boolean says) {
+    assertEquals(says, Register.mentionsAgency(post, agency));
   }
 }

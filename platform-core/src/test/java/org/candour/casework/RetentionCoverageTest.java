@@ -13,10 +13,10 @@ import org.candour.casework.journal.JournalFormat;
 import org.candour.criteria.Value;
 import org.candour.engine.people.PersonRecords;
 import org.candour.engine.retention.MeetingRecords;
-import org.candour.journal.Entry;
 import org.candour.journal.EntryContent;
-import org.candour.journal.Happening;
-import org.candour.journal.Subject;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
 import org.candour.journal.Verdict;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ class RetentionCoverageTest {
   /** Typed text that is hashed into the journal. Each form tells the user to name no one. */
   private static final String PERMANENT_TEXT = "DaysClosed.name SampleDrawn.seed";
 
-  private static List<Happening> examples() {
+  private static List<JournalEvent> examples() {
     return StoredEntriesTest.entries()
         .map(line -> JournalFormat.read(line.getBytes(StandardCharsets.UTF_8), 1).what())
         .toList();
@@ -64,18 +64,20 @@ class RetentionCoverageTest {
     return Set.of(text.split("\\s+"));
   }
 
-  private static boolean holdsAnswers(Happening event) {
+  private static boolean holdsAnswers(JournalEvent event) {
     return Stream.of(event.getClass().getRecordComponents())
         .anyMatch(component -> component.getName().equals("answers"));
   }
 
-  private static boolean belongsToMeetingOrPerson(Happening event) {
+  private static boolean belongsToMeetingOrPerson(JournalEvent event) {
     EntryContent example =
         JournalFormat.read(
             StoredEntriesTest.entries().findFirst().orElseThrow().getBytes(StandardCharsets.UTF_8),
             1);
-    List<Entry> journal =
-        List.of(new Entry(Subject.ofBody("panel"), 1, example.stamp(), event, Verdict.plain()));
+    List<JournalEntry> journal =
+        List.of(
+            new JournalEntry(
+                JournalSubject.ofBody("panel"), 1, example.stamp(), event, Verdict.plain()));
     return !MeetingRecords.in(journal).isEmpty() || !PersonRecords.in(journal).entries().isEmpty();
   }
 
@@ -95,13 +97,13 @@ class RetentionCoverageTest {
     Map<String, Value> sealed = Map.of("reason", new Value.Erased());
     assertThat(examples())
         .filteredOn(RetentionCoverageTest::holdsAnswers)
-        .allMatch(event -> event.answering(sealed).answers().equals(sealed));
+        .allMatch(event -> event.withAnswers(sealed).answers().equals(sealed));
   }
 
   @Test
   void keeps_typed_text_in_its_answers_where_it_can_be_erased() {
     Set<String> unexplained = new TreeSet<>();
-    for (Happening event : examples()) {
+    for (JournalEvent event : examples()) {
       for (RecordComponent component : event.getClass().getRecordComponents()) {
         boolean text = component.getGenericType().getTypeName().contains("java.lang.String");
         if (text

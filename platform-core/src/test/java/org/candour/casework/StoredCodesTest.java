@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.candour.casework.store.ReadKind;
-import org.candour.engine.actions.ActionStanding;
+import org.candour.engine.actions.ActionStatus;
 import org.candour.engine.progress.Offer;
-import org.candour.journal.Subject;
-import org.candour.proof.Leaf;
+import org.candour.journal.JournalSubject;
+import org.candour.proof.MerkleLeaf;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -28,9 +28,9 @@ class StoredCodesTest {
             ReadKind.class,
             "CASE TIMELINE HISTORY PAPER FILE ENTRY JOURNAL MEETING EXPORT PROOF COMPARISON"
                 + " READINGS ACCESS PEOPLE SAMPLE ACTIONS"),
-        Arguments.of(ActionStanding.State.class, "AGREED UNDER_WAY DONE CANNOT ACCEPTED GIVEN_UP"),
-        Arguments.of(Subject.Kind.class, "CASE BODY PARTNERSHIP"),
-        Arguments.of(Leaf.Kind.class, "CALENDAR FRAMEWORK JOURNAL"),
+        Arguments.of(ActionStatus.State.class, "AGREED UNDER_WAY DONE CANNOT ACCEPTED GIVEN_UP"),
+        Arguments.of(JournalSubject.Kind.class, "CASE BODY PARTNERSHIP"),
+        Arguments.of(MerkleLeaf.Kind.class, "CALENDAR FRAMEWORK JOURNAL"),
         Arguments.of(
             Offer.Act.class,
             "DO PLAN_MEETING PLAN_DAY DECIDE ENDORSE EXTEND RAISE_DISAGREEMENT"

@@ -41,29 +41,29 @@ class StoredEntriesTest {
 
   @ParameterizedTest
   @MethodSource("entries")
-  void is_an_entry_that_reads_and_writes_to_the_same_byte(String stored) {
+  void an_entry_round_trips_byte_for_byte(String stored) {
     assertEquals(stored, new String(JournalFormat.write(entry(stored)), UTF_8), CHANGED);
   }
 
   @ParameterizedTest
   @MethodSource("values")
-  void is_a_value_that_reads_and_writes_to_the_same_byte(String stored) {
+  void a_value_round_trips_byte_for_byte(String stored) {
     assertEquals(stored, new String(JournalFormat.writeValue(value(stored)), UTF_8), CHANGED);
   }
 
   @Test
-  void has_an_example_of_all_that_an_entry_can_hold() {
-    hasAll(EntryContent.class, entries().map(StoredEntriesTest::entry).toList());
+  void has_an_example_of_every_entry_variant() {
+    assertCoversAllVariants(EntryContent.class, entries().map(StoredEntriesTest::entry).toList());
   }
 
   @Test
   void has_an_example_of_every_value() {
-    hasAll(Value.class, values().map(StoredEntriesTest::value).toList());
+    assertCoversAllVariants(Value.class, values().map(StoredEntriesTest::value).toList());
   }
 
-  static void hasAll(Class<?> type, Collection<?> examples) {
-    Set<String> missing = new TreeSet<>(Shapes.possible(type));
-    missing.removeAll(Shapes.taken(examples));
+  static void assertCoversAllVariants(Class<?> type, Collection<?> examples) {
+    Set<String> missing = new TreeSet<>(TypeVariants.possible(type));
+    missing.removeAll(TypeVariants.covered(examples));
     assertEquals(Set.of(), missing, "Add a line with each of these to the texts in stored.");
   }
 

@@ -9,11 +9,11 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.StoredNames;
-import org.candour.casework.command.Terms;
 import org.candour.casework.journal.JournalFormat;
-import org.candour.journal.Basis;
-import org.candour.time.When;
+import org.candour.journal.EntryBasis;
+import org.candour.time.EventTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,10 +33,10 @@ class StoredRequestsTest {
   @MethodSource("requests")
   void has_the_same_operation_and_bytes(String sent) throws JsonProcessingException {
     JsonNode parts = parts(sent);
-    Terms terms =
-        new Terms(
-            JournalFormat.JSON.treeToValue(parts.get(1), Basis.class),
-            Optional.ofNullable(JournalFormat.JSON.treeToValue(parts.get(2), When.class)),
+    CommandOptions terms =
+        new CommandOptions(
+            JournalFormat.JSON.treeToValue(parts.get(1), EntryBasis.class),
+            Optional.ofNullable(JournalFormat.JSON.treeToValue(parts.get(2), EventTime.class)),
             Optional.ofNullable(JournalFormat.JSON.treeToValue(parts.get(3), String.class)),
             Optional.empty(),
             Optional.empty());
@@ -47,14 +47,15 @@ class StoredRequestsTest {
 
   @Test
   void has_an_example_of_every_command() {
-    StoredEntriesTest.hasAll(Command.class, requests().map(StoredRequestsTest::command).toList());
+    StoredEntriesTest.assertCoversAllVariants(
+        Command.class, requests().map(StoredRequestsTest::command).toList());
   }
 
   private static Command command(String sent) {
     String operation = sent.substring(0, sent.indexOf(' '));
     Class<?> type =
         types(Command.class)
-            .filter(one -> StoredNames.of(one).equals(operation))
+            .filter(otherType -> StoredNames.of(otherType).equals(operation))
             .findFirst()
             .orElseThrow(() -> new AssertionError("No command is stored as " + operation + "."));
     try {

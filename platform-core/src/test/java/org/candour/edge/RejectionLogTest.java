@@ -13,13 +13,13 @@ class RejectionLogTest {
   private final RejectionLog watch = new RejectionLog(() -> now);
 
   @Test
-  void is_said_at_once() {
+  void is_logged_immediately() {
     assertEquals(
         Optional.of("A token that does not hold was turned away."), watch.line(Rejection.TOKEN));
   }
 
   @Test
-  void is_said_once_a_minute_with_how_often_it_was() {
+  void is_logged_once_a_minute_with_a_count() {
     watch.line(Rejection.FORM);
     for (int i = 0; i < 9; i++) {
       assertEquals(Optional.empty(), watch.line(Rejection.FORM));
@@ -34,7 +34,7 @@ class RejectionLogTest {
   }
 
   @Test
-  void is_said_of_each_sort_by_itself() {
+  void is_logged_separately_for_each_kind() {
     watch.line(Rejection.FORM);
     assertEquals(
         Optional.of("Something that was asked too often in a short time was turned away."),

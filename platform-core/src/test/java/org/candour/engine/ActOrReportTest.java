@@ -1,14 +1,14 @@
 package org.candour.engine;
 
-import static org.candour.engine.Dates.at;
-import static org.candour.engine.Dates.on;
-import static org.candour.engine.Story.decides;
-import static org.candour.engine.Story.fact;
-import static org.candour.engine.Story.fullPanel;
-import static org.candour.engine.Story.no;
-import static org.candour.engine.Story.notified;
-import static org.candour.engine.Story.panel;
-import static org.candour.engine.Story.yes;
+import static org.candour.engine.CaseScenario.decides;
+import static org.candour.engine.CaseScenario.fact;
+import static org.candour.engine.CaseScenario.fullPanel;
+import static org.candour.engine.CaseScenario.no;
+import static org.candour.engine.CaseScenario.notified;
+import static org.candour.engine.CaseScenario.panel;
+import static org.candour.engine.CaseScenario.yes;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,10 +19,10 @@ import java.util.Optional;
 import org.candour.criteria.Answer;
 import org.candour.criteria.Value;
 import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.StepStatus;
 import org.candour.engine.ruling.Ruling;
-import org.candour.journal.Happening;
-import org.candour.journal.Mark;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
 import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("What is done here may be refused; what happened elsewhere is recorded")
 class ActOrReportTest {
-  private final Story ready = Story.referred().returned().on("Wed 11 Mar 2026 14:00");
+  private final CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
 
   @Nested
   class An_act {
@@ -38,27 +38,27 @@ class ActOrReportTest {
     void is_refused_when_a_rule_refuses_it() {
       List<Reason> refused =
           ready
-              .by(People.MANAGER)
-              .isRefused(decides("review", panel(People.DIRECTOR, People.NURSE)));
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(decides("review", panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE)));
 
       assertEquals(
           List.of(
               "Review Panel: Not quorate: 2 of 3 required representatives are here. There is no one"
                   + " from the police. To become quorate you need someone from the police."),
-          Story.says(refused));
+          CaseScenario.messages(refused));
       assertEquals(Northshire.QUORUM, refused.get(0).rule().orElseThrow());
       assertEquals(Reason.Kind.RULE, refused.get(0).kind());
     }
 
     @Test
     void is_refused_with_every_reason_at_once() {
-      Happening.DecisionMade decision =
-          new Happening.DecisionMade(
+      JournalEvent.DecisionMade decision =
+          new JournalEvent.DecisionMade(
               "r1",
               "what-next",
               "adjourn",
               Map.of("reason", new Value.Text("Because.")),
-              Optional.of(panel(People.DIRECTOR, People.NURSE)),
+              Optional.of(panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE)),
               Optional.of(3L));
 
       assertEquals(
@@ -74,52 +74,57 @@ class ActOrReportTest {
                   + " from the police. To become quorate you need someone from the police.",
               "A decision of the Review Panel is recorded by the business unit or by a member who"
                   + " was there."),
-          Story.says(
+          CaseScenario.messages(
               ((Ruling.Refused)
-                      Story.referred()
+                      CaseScenario.referred()
                           .on("Wed 11 Mar 2026 14:00")
-                          .by(People.CLERK)
-                          .ask(org.candour.journal.Basis.ACT, at("Thu 12 Mar 2026 9:00"), decision))
+                          .by(PeopleFixtures.CLERK)
+                          .ask(
+                              org.candour.journal.EntryBasis.ACT,
+                              at("Thu 12 Mar 2026 9:00"),
+                              decision))
                   .reasons()));
     }
 
     @Test
-    void that_is_refused_leaves_nothing_behind_of_what_was_asked_for_with_it() {
+    void that_is_refused_records_none_of_the_events_submitted_with_it() {
       Ruling ruling =
           ready
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .ask(
-                  org.candour.journal.Basis.ACT,
+                  org.candour.journal.EntryBasis.ACT,
                   at("Wed 11 Mar 2026 14:00"),
                   fact("places", new Value.Whole(3)),
                   fact("plaices", new Value.Whole(3)));
 
       assertEquals(
           List.of("This framework has no fact called “plaices”. Did you mean “places”?"),
-          Story.says(((Ruling.Refused) ruling).reasons()));
+          CaseScenario.messages(((Ruling.Refused) ruling).reasons()));
     }
 
     @Test
-    void lies_never_in_the_future() {
+    void cannot_be_in_the_future() {
       assertEquals(
           List.of("An act cannot lie in the future. You gave 12 March 2026 at 9am."),
-          Story.says(
+          CaseScenario.messages(
               ((Ruling.Refused)
                       ready
-                          .by(People.DIRECTOR)
+                          .by(PeopleFixtures.DIRECTOR)
                           .ask(
-                              org.candour.journal.Basis.ACT,
+                              org.candour.journal.EntryBasis.ACT,
                               at("Thu 12 Mar 2026 9:00"),
                               notified(yes())))
                   .reasons()));
     }
 
     @Test
-    void lies_never_in_the_past_and_is_then_a_report() {
-      for (org.candour.time.When past :
+    void cannot_be_in_the_past_which_needs_a_report() {
+      for (org.candour.time.EventTime past :
           List.of(at("Wed 11 Mar 2026 13:59"), on("Tue 10 Mar 2026"))) {
         Ruling ruling =
-            ready.by(People.DIRECTOR).ask(org.candour.journal.Basis.ACT, past, notified(yes()));
+            ready
+                .by(PeopleFixtures.DIRECTOR)
+                .ask(org.candour.journal.EntryBasis.ACT, past, notified(yes()));
         Reason refused = ((Ruling.Refused) ruling).reasons().get(0);
 
         assertEquals(
@@ -130,10 +135,13 @@ class ActOrReportTest {
     }
 
     @Test
-    void moves_with_the_record_when_the_clock_lags_behind_it() {
-      Story ahead = ready.by(People.DIRECTOR).does(notified(yes()));
-      Story lagging =
-          ahead.on("Wed 11 Mar 2026 13:59").by(People.NURSE).does(Story.done("records"));
+    void takes_the_journal_time_when_the_clock_lags_behind_it() {
+      CaseScenario ahead = ready.by(PeopleFixtures.DIRECTOR).does(notified(yes()));
+      CaseScenario lagging =
+          ahead
+              .on("Wed 11 Mar 2026 13:59")
+              .by(PeopleFixtures.NURSE)
+              .does(CaseScenario.done("records"));
 
       assertEquals(at("Wed 11 Mar 2026 14:00"), lagging.last().stamp().happened());
     }
@@ -142,8 +150,8 @@ class ActOrReportTest {
     void of_today_may_be_known_to_the_day_only() {
       Ruling ruling =
           ready
-              .by(People.DIRECTOR)
-              .ask(org.candour.journal.Basis.ACT, on("Wed 11 Mar 2026"), notified(yes()));
+              .by(PeopleFixtures.DIRECTOR)
+              .ask(org.candour.journal.EntryBasis.ACT, on("Wed 11 Mar 2026"), notified(yes()));
 
       assertTrue(ruling instanceof Ruling.Admitted);
     }
@@ -152,51 +160,55 @@ class ActOrReportTest {
   @Nested
   class A_report {
     @Test
-    void of_what_kept_the_rules_has_the_effect_of_the_act() {
-      Story story =
+    void that_follows_the_rules_has_the_same_effect_as_the_act() {
+      CaseScenario story =
           ready
               .on("Thu 12 Mar 2026 9:00")
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .reports(at("Wed 11 Mar 2026 14:00"), decides("review", fullPanel()));
 
-      assertEquals(StepStanding.State.MET, story.step("what-next").state());
+      assertEquals(StepStatus.State.MET, story.step("what-next").state());
       assertEquals(Optional.of(at("Wed 11 Mar 2026 14:00")), story.step("what-next").met());
-      assertEquals(List.of(), story.stands().findings());
+      assertEquals(List.of(), story.assessment().findings());
     }
 
     @Test
-    void lies_never_in_the_future_either() {
+    void cannot_be_in_the_future_either() {
       assertEquals(
           List.of(
               "Something that is reported as having happened cannot lie in the future. You gave 12"
                   + " March 2026."),
-          Story.says(
-              ready.by(People.MANAGER).isRefusedToReport(on("Thu 12 Mar 2026"), notified(yes()))));
+          CaseScenario.messages(
+              ready
+                  .by(PeopleFixtures.MANAGER)
+                  .isRefusedToReport(on("Thu 12 Mar 2026"), notified(yes()))));
     }
 
     @Test
     void is_refused_when_it_would_contradict_the_record() {
-      Happening twice = notified(yes());
-      Story story = ready.by(People.DIRECTOR).does(twice);
+      JournalEvent twice = notified(yes());
+      CaseScenario story = ready.by(PeopleFixtures.DIRECTOR).does(twice);
 
       assertEquals(
           List.of("“Notify the national panel” has already been recorded."),
-          Story.says(story.by(People.MANAGER).isRefusedToReport(on("Tue 10 Mar 2026"), twice)));
+          CaseScenario.messages(
+              story.by(PeopleFixtures.MANAGER).isRefusedToReport(on("Tue 10 Mar 2026"), twice)));
     }
 
     @Nested
-    class Of_what_broke_a_rule {
-      private final Story breach =
+    class Of_a_rule_breach {
+      private final CaseScenario breach =
           ready
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .reports(
-                  on("Tue 10 Mar 2026"), decides("review", panel(People.DIRECTOR, People.NURSE)));
+                  on("Tue 10 Mar 2026"),
+                  decides("review", panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE)));
 
       @Test
-      void is_recorded_and_marked_and_says_which_rule() {
-        Mark mark =
+      void is_recorded_and_flagged_with_the_rule() {
+        EntryFlag mark =
             breach.last().verdict().marks().stream()
-                .filter(m -> m.kind() == Mark.Kind.BREACH)
+                .filter(m -> m.kind() == EntryFlag.Kind.BREACH)
                 .findFirst()
                 .orElseThrow();
 
@@ -207,13 +219,13 @@ class ActOrReportTest {
       @Test
       void has_no_effect() {
         assertFalse(breach.last().effective());
-        assertEquals(StepStanding.State.OPEN, breach.step("what-next").state());
-        assertEquals(StepStanding.State.WAITS, breach.step("scrutiny").state());
+        assertEquals(StepStatus.State.OPEN, breach.step("what-next").state());
+        assertEquals(StepStatus.State.WAITS, breach.step("scrutiny").state());
       }
 
       @Test
-      void has_to_be_looked_at() {
-        Assessment.Attention finding = breach.stands().findings().get(0);
+      void needs_attention() {
+        Assessment.Attention finding = breach.assessment().findings().get(0);
 
         assertEquals(breach.last().place(), finding.place());
         assertTrue(
@@ -230,14 +242,14 @@ class ActOrReportTest {
       @Test
       void is_adopted_by_a_later_decision_that_keeps_the_rule() {
         long place = breach.last().place();
-        Story adopted =
+        CaseScenario adopted =
             breach
                 .on("Thu 12 Mar 2026 10:00")
-                .by(People.MANAGER)
+                .by(PeopleFixtures.MANAGER)
                 .does(decides("review", Optional.of(fullPanel()), Optional.of(place)));
 
-        assertEquals(StepStanding.State.MET, adopted.step("what-next").state());
-        assertEquals(List.of(), adopted.stands().findings());
+        assertEquals(StepStatus.State.MET, adopted.step("what-next").state());
+        assertEquals(List.of(), adopted.assessment().findings());
       }
 
       @Test
@@ -246,9 +258,9 @@ class ActOrReportTest {
 
         assertEquals(
             List.of("There is no report without effect of this same decision at that place."),
-            Story.says(
+            CaseScenario.messages(
                 breach
-                    .by(People.MANAGER)
+                    .by(PeopleFixtures.MANAGER)
                     .isRefused(decides("nothing", Optional.of(fullPanel()), Optional.of(place)))));
       }
 
@@ -259,59 +271,63 @@ class ActOrReportTest {
         assertEquals(
             1,
             breach
-                .by(People.MANAGER)
+                .by(PeopleFixtures.MANAGER)
                 .isRefused(
                     decides(
                         "review",
-                        Optional.of(panel(People.DIRECTOR, People.INSPECTOR)),
+                        Optional.of(panel(PeopleFixtures.DIRECTOR, PeopleFixtures.INSPECTOR)),
                         Optional.of(place)))
                 .size());
       }
 
       @Test
-      void needs_no_more_looking_at_once_it_was_decided_otherwise() {
-        Story otherwise =
+      void no_longer_needs_attention_once_decided_otherwise() {
+        CaseScenario otherwise =
             breach
                 .on("Thu 12 Mar 2026 10:00")
-                .by(People.MANAGER)
+                .by(PeopleFixtures.MANAGER)
                 .does(decides("nothing", fullPanel()));
 
-        assertEquals(List.of(), otherwise.stands().findings());
+        assertEquals(List.of(), otherwise.assessment().findings());
       }
     }
 
     @Test
-    void of_a_duty_that_broke_a_rule_needs_no_more_looking_at_once_it_was_done_well() {
-      Story story = ready.by(People.MANAGER).reports(on("Tue 10 Mar 2026"), notified(no()));
-      assertEquals(1, story.stands().findings().size());
-      assertEquals(StepStanding.State.OPEN, story.step("notice").state());
+    void of_a_duty_no_longer_needs_attention_once_it_is_done_correctly() {
+      CaseScenario story =
+          ready.by(PeopleFixtures.MANAGER).reports(on("Tue 10 Mar 2026"), notified(no()));
+      assertEquals(1, story.assessment().findings().size());
+      assertEquals(StepStatus.State.OPEN, story.step("notice").state());
 
-      assertEquals(List.of(), story.by(People.DIRECTOR).does(notified(yes())).stands().findings());
+      assertEquals(
+          List.of(),
+          story.by(PeopleFixtures.DIRECTOR).does(notified(yes())).assessment().findings());
     }
   }
 
   @Nested
   class A_rule_that_asks_for_a_reason {
-    private final Story early =
-        Story.referred()
+    private final CaseScenario early =
+        CaseScenario.referred()
             .asked()
-            .by(People.DIRECTOR)
-            .does(Story.returns("council"))
-            .by(People.OFFICER)
-            .does(Story.returns("police"))
-            .by(People.CLERK)
-            .does(Story.returns("icb"))
+            .by(PeopleFixtures.DIRECTOR)
+            .does(CaseScenario.returns("council"))
+            .by(PeopleFixtures.OFFICER)
+            .does(CaseScenario.returns("police"))
+            .by(PeopleFixtures.CLERK)
+            .does(CaseScenario.returns("icb"))
             .on("Tue 3 Mar 2026 9:00");
 
     @Test
     void refuses_the_act_without_one_and_asks_for_it() {
-      List<Reason> refused = early.by(People.MANAGER).isRefused(decides("review", fullPanel()));
+      List<Reason> refused =
+          early.by(PeopleFixtures.MANAGER).isRefused(decides("review", fullPanel()));
 
       assertEquals(
           List.of(
               "3 March 2026 at 9am is too early for “What happens next”. The first day is 5 March"
                   + " 2026."),
-          Story.says(refused));
+          CaseScenario.messages(refused));
       assertEquals(
           Optional.of(
               "Choose 5 March 2026 or later. If it has to be so, give the reason. It is recorded"
@@ -320,22 +336,26 @@ class ActOrReportTest {
     }
 
     @Test
-    void lets_it_through_with_one_and_marks_it() {
-      Story story =
+    void accepts_the_act_with_one_and_flags_it() {
+      CaseScenario story =
           early
               .because("Another child is at risk.")
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .does(decides("review", fullPanel()));
 
-      assertEquals(StepStanding.State.MET, story.step("what-next").state());
-      assertEquals(1, story.marked(Mark.Kind.OVERRIDDEN).size());
+      assertEquals(StepStatus.State.MET, story.step("what-next").state());
+      assertEquals(1, story.flagged(EntryFlag.Kind.OVERRIDDEN).size());
     }
 
     @Test
     void is_not_met_by_a_blank_one() {
       assertEquals(
           1,
-          early.because("  ").by(People.MANAGER).isRefused(decides("review", fullPanel())).size());
+          early
+              .because("  ")
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(decides("review", fullPanel()))
+              .size());
     }
 
     @Test
@@ -344,8 +364,8 @@ class ActOrReportTest {
           List.of(Northshire.QUORUM.id()),
           early
               .because("Another child is at risk.")
-              .by(People.MANAGER)
-              .isRefused(decides("review", panel(People.DIRECTOR, People.NURSE)))
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(decides("review", panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE)))
               .stream()
               .map(r -> r.rule().orElseThrow().id())
               .toList());
@@ -353,68 +373,72 @@ class ActOrReportTest {
   }
 
   @Nested
-  class What_comes_after_something_else {
+  class A_step_with_a_prerequisite {
     @Test
-    void takes_a_reason_to_be_done_before_it_however_weakly_its_own_rule_is_kept() {
+    void needs_a_reason_to_be_done_early_however_weakly_its_own_rule_is_enforced() {
       assertEquals(
           List.of("“Notify the national panel” comes first, and it has not been recorded."),
-          Story.says(Story.referred().by(People.CLERK).isRefused(Story.done("records"))));
+          CaseScenario.messages(
+              CaseScenario.referred()
+                  .by(PeopleFixtures.CLERK)
+                  .isRefused(CaseScenario.done("records"))));
     }
   }
 
   @Nested
   class A_fact {
     @Test
-    void that_may_lie_ahead_or_before_the_referral_is_taken() {
-      Story story =
-          Story.referred()
-              .by(People.CLERK)
+    void that_may_be_in_the_future_or_before_the_referral_is_accepted() {
+      CaseScenario story =
+          CaseScenario.referred()
+              .by(PeopleFixtures.CLERK)
               .does(fact("funeral", new Value.Moment(on("Fri 20 Mar 2026"))))
-              .by(People.CLERK)
+              .by(PeopleFixtures.CLERK)
               .does(fact("aware", new Value.Moment(on("Mon 5 Jan 2026"))));
 
       assertEquals(
-          Optional.of(on("Fri 20 Mar 2026")), story.stands().facts().of("funeral").moment());
+          Optional.of(on("Fri 20 Mar 2026")), story.assessment().facts().of("funeral").moment());
     }
 
     @Test
     void of_what_has_happened_cannot_lie_in_the_future() {
       assertEquals(
           1,
-          Story.referred()
-              .by(People.CLERK)
+          CaseScenario.referred()
+              .by(PeopleFixtures.CLERK)
               .isRefused(fact("aware", new Value.Moment(on("Fri 20 Mar 2026"))))
               .size());
     }
 
     @Test
-    void of_the_wrong_kind_is_refused_and_says_what_it_takes() {
+    void of_the_wrong_type_is_refused_with_the_expected_type() {
       assertEquals(
           List.of("“The child died” takes yes, no or not known"),
-          Story.says(
-              Story.referred()
-                  .by(People.CLERK)
+          CaseScenario.messages(
+              CaseScenario.referred()
+                  .by(PeopleFixtures.CLERK)
                   .isRefused(fact("died", new Value.Text("on Monday")))));
       assertEquals(
           List.of("“Kind of incident” takes one of: “injury”, “fire”"),
-          Story.says(
-              Story.referred()
-                  .by(People.CLERK)
+          CaseScenario.messages(
+              CaseScenario.referred()
+                  .by(PeopleFixtures.CLERK)
                   .isRefused(fact("kind", new Value.Choice("flood")))));
     }
 
     @Test
-    void that_nobody_knows_may_always_be_said_to_be_not_known() {
-      Story story = Story.referred().by(People.CLERK).does(fact("kind", new Value.NotKnown()));
-      assertEquals("Not known", story.stands().facts().of("kind").words());
+    void may_always_be_recorded_as_unknown() {
+      CaseScenario story =
+          CaseScenario.referred().by(PeopleFixtures.CLERK).does(fact("kind", new Value.NotKnown()));
+      assertEquals("Not known", story.assessment().facts().of("kind").words());
     }
   }
 
   @Nested
-  class Each_entry_is_judged_once {
+  class Each_entry_is_validated_once {
     @Test
-    void and_keeps_the_verdict_with_every_limb_and_the_versions_it_was_judged_by() {
-      Story story = ready.by(People.MANAGER).does(decides("review", fullPanel()));
+    void and_stores_the_verdict_with_every_sub_condition_and_the_versions_used() {
+      CaseScenario story = ready.by(PeopleFixtures.MANAGER).does(decides("review", fullPanel()));
 
       assertEquals(1, story.last().stamp().framework());
       assertEquals(3, story.last().stamp().calendar());
@@ -424,43 +448,53 @@ class ActOrReportTest {
 
     @Test
     void and_a_review_keeps_the_version_it_began_under() {
-      Story story =
-          Story.referred().on("Tue 2 Jun 2026 9:00").by(People.DIRECTOR).does(notified(yes()));
+      CaseScenario story =
+          CaseScenario.referred()
+              .on("Tue 2 Jun 2026 9:00")
+              .by(PeopleFixtures.DIRECTOR)
+              .does(notified(yes()));
 
       assertEquals(1, story.last().stamp().framework());
     }
 
     @Test
-    void and_what_belongs_to_the_case_goes_by_the_version_of_the_day() {
-      Story story =
-          Story.referred().on("Tue 2 Jun 2026 9:00").by(People.CLERK).does(fact("died", no()));
+    void and_case_level_entries_use_the_version_in_force_that_day() {
+      CaseScenario story =
+          CaseScenario.referred()
+              .on("Tue 2 Jun 2026 9:00")
+              .by(PeopleFixtures.CLERK)
+              .does(fact("died", no()));
 
       assertEquals(2, story.last().stamp().framework());
     }
 
     @Test
     void and_nothing_is_recorded_before_what_was_recorded_already() {
-      Story story = Story.referred().on("Sun 1 Mar 2026 9:00");
+      CaseScenario story = CaseScenario.referred().on("Sun 1 Mar 2026 9:00");
 
-      story = story.by(People.DIRECTOR).does(notified(yes()));
+      story = story.by(PeopleFixtures.DIRECTOR).does(notified(yes()));
       assertEquals(at("Mon 2 Mar 2026 9:00").instant(), story.last().stamp().recorded());
       assertEquals(
           1,
-          story.on("Sun 1 Mar 2026 10:00").by(People.DIRECTOR).isRefused(notified(yes())).size());
+          story
+              .on("Sun 1 Mar 2026 10:00")
+              .by(PeopleFixtures.DIRECTOR)
+              .isRefused(notified(yes()))
+              .size());
     }
 
     @Test
-    void and_a_day_before_the_first_framework_has_nothing_to_be_judged_by() {
-      Story story = Story.blank("Mon 2 Mar 2026 9:00");
+    void and_a_day_before_the_first_framework_cannot_be_validated() {
+      CaseScenario story = CaseScenario.blank("Mon 2 Mar 2026 9:00");
 
       assertEquals(
           List.of("No version of this partnership's framework was in force on that day."),
-          Story.says(
+          CaseScenario.messages(
               story
-                  .by(People.OFFICER)
+                  .by(PeopleFixtures.OFFICER)
                   .isRefusedToReport(
                       on("Wed 31 Dec 2025"),
-                      new Happening.CaseOpened("NS-1"),
+                      new JournalEvent.CaseOpened("NS-1"),
                       fact("died", no()))));
     }
   }

@@ -1,6 +1,6 @@
 package org.candour.engine;
 
-import static org.candour.engine.Dates.day;
+import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,29 +9,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.criteria.Value;
-import org.candour.engine.actions.ActionStanding;
-import org.candour.engine.actions.ActionStanding.State;
+import org.candour.engine.actions.ActionStatus;
+import org.candour.engine.actions.ActionStatus.State;
 import org.candour.engine.involved.ActionOwners;
 import org.candour.engine.ruling.Authority;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.ActionAgreed;
-import org.candour.journal.Happening.ActionAnswered;
-import org.candour.journal.Happening.ActionChanged;
-import org.candour.journal.Happening.ActionReported;
-import org.candour.journal.Happening.ActionReported.Progress;
-import org.candour.journal.Happening.Recommended;
-import org.candour.journal.Mark;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.ActionAgreed;
+import org.candour.journal.JournalEvent.ActionAnswered;
+import org.candour.journal.JournalEvent.ActionChanged;
+import org.candour.journal.JournalEvent.ActionReported;
+import org.candour.journal.JournalEvent.ActionReported.Progress;
+import org.candour.journal.JournalEvent.Recommended;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("An action after a review")
 class ActionsTest {
-  private final Story referred = Story.referred().on("Tue 3 Mar 2026 9:00");
-  private final Story agreed =
-      referred.by(People.MANAGER).does(recommends(), acts("icb", Optional.empty()));
+  private final CaseScenario referred = CaseScenario.referred().on("Tue 3 Mar 2026 9:00");
+  private final CaseScenario agreed =
+      referred.by(PeopleFixtures.MANAGER).does(recommends(), acts("icb", Optional.empty()));
 
-  private static Happening recommends() {
+  private static JournalEvent recommends() {
     return new Recommended(
         "recommendation-1",
         "r1",
@@ -39,7 +39,7 @@ class ActionsTest {
         Map.of(Recommended.TEXT, new Value.Text("Train the night staff.")));
   }
 
-  private static Happening acts(String agency, Optional<PersonId> person) {
+  private static JournalEvent acts(String agency, Optional<PersonId> person) {
     return new ActionAgreed(
         "action-1",
         "r1",
@@ -51,29 +51,31 @@ class ActionsTest {
         Map.of(ActionAgreed.TEXT, new Value.Text("Run two courses.")));
   }
 
-  private static Happening reports(Progress progress, String text) {
+  private static JournalEvent reports(Progress progress, String text) {
     return new ActionReported(
         "action-1", progress, Map.of(ActionReported.TEXT, new Value.Text(text)));
   }
 
-  private static Happening answers(boolean accepted, String text) {
+  private static JournalEvent answers(boolean accepted, String text) {
     return new ActionAnswered(
         "action-1",
         accepted,
         text.isEmpty() ? Map.of() : Map.of(ActionReported.TEXT, new Value.Text(text)));
   }
 
-  private static ActionStanding action(Story story) {
-    return story.stands().plan().action("action-1").orElseThrow();
+  private static ActionStatus action(CaseScenario story) {
+    return story.assessment().plan().action("action-1").orElseThrow();
   }
 
   @Test
   void answers_a_recommendation_and_leads_to_what_changed() {
     assertEquals(
-        List.of(action(agreed)), agreed.stands().plan().answering(Optional.of("recommendation-1")));
-    Story done = agreed.by(People.NURSE).does(reports(Progress.DONE, "40 nurses were trained."));
+        List.of(action(agreed)),
+        agreed.assessment().plan().actionsFor(Optional.of("recommendation-1")));
+    CaseScenario done =
+        agreed.by(PeopleFixtures.NURSE).does(reports(Progress.DONE, "40 nurses were trained."));
     assertEquals(State.DONE, action(done).state());
-    Story accepted = done.by(People.MANAGER).does(answers(true, ""));
+    CaseScenario accepted = done.by(PeopleFixtures.MANAGER).does(answers(true, ""));
     assertEquals(State.ACCEPTED, action(accepted).state());
     assertEquals(
         "40 nurses were trained.",
@@ -83,74 +85,77 @@ class ActionsTest {
   @Test
   void stays_when_its_recommendation_is_withdrawn() {
     long place = agreed.last().place() - 1;
-    Story without = agreed.by(People.MANAGER).does(Story.withdraws(place));
-    assertEquals(1, without.stands().plan().answering(Optional.empty()).size());
-    assertEquals(List.of(), without.stands().plan().recommendations());
+    CaseScenario without = agreed.by(PeopleFixtures.MANAGER).does(CaseScenario.withdraws(place));
+    assertEquals(1, without.assessment().plan().actionsFor(Optional.empty()).size());
+    assertEquals(List.of(), without.assessment().plan().recommendations());
   }
 
   @Test
   void is_open_again_with_what_is_still_to_be_done() {
-    Story done = agreed.by(People.NURSE).does(reports(Progress.DONE, "One course."));
+    CaseScenario done = agreed.by(PeopleFixtures.NURSE).does(reports(Progress.DONE, "One course."));
     assertEquals(
         List.of("Say what is still to be done."),
-        Story.says(done.by(People.MANAGER).isRefused(answers(false, ""))));
-    Story again = done.by(People.MANAGER).does(answers(false, "The second course."));
+        CaseScenario.messages(done.by(PeopleFixtures.MANAGER).isRefused(answers(false, ""))));
+    CaseScenario again = done.by(PeopleFixtures.MANAGER).does(answers(false, "The second course."));
     assertEquals(State.UNDER_WAY, action(again).state());
     assertEquals(Optional.empty(), action(again).outcome());
     assertEquals(
         State.GIVEN_UP,
         action(
                 again
-                    .by(People.NURSE)
+                    .by(PeopleFixtures.NURSE)
                     .does(reports(Progress.CANNOT, "There is no trainer."))
-                    .by(People.MANAGER)
+                    .by(PeopleFixtures.MANAGER)
                     .does(answers(true, "")))
             .state());
   }
 
   @Test
-  void is_kept_by_the_business_unit_and_reported_on_by_its_owner() {
+  void is_managed_by_the_business_unit_and_reported_on_by_its_owner() {
     assertEquals(
         List.of("The business unit keeps the recommendations and actions of a case."),
-        Story.says(agreed.by(People.NURSE).isRefused(answers(false, "More."))).stream()
+        CaseScenario.messages(agreed.by(PeopleFixtures.NURSE).isRefused(answers(false, "More.")))
+            .stream()
             .limit(1)
             .toList());
-    assertFalse(agreed.by(People.OFFICER).isRefused(reports(Progress.DONE, "Done.")).isEmpty());
-    assertFalse(agreed.by(People.SCRUTINEER).isRefused(reports(Progress.DONE, "Done.")).isEmpty());
-    agreed.by(People.CLERK).does(reports(Progress.UNDER_WAY, "A room is booked."));
+    assertFalse(
+        agreed.by(PeopleFixtures.OFFICER).isRefused(reports(Progress.DONE, "Done.")).isEmpty());
+    assertFalse(
+        agreed.by(PeopleFixtures.SCRUTINEER).isRefused(reports(Progress.DONE, "Done.")).isEmpty());
+    agreed.by(PeopleFixtures.CLERK).does(reports(Progress.UNDER_WAY, "A room is booked."));
   }
 
   @Test
   void takes_files_from_its_owner() {
-    Happening file = Story.attaches("action-1", Optional.empty());
-    agreed.by(People.CLERK).does(file);
+    JournalEvent file = CaseScenario.attaches("action-1", Optional.empty());
+    agreed.by(PeopleFixtures.CLERK).does(file);
     assertEquals(
         List.of("Files on this action are attached by Northshire ICB or by the business unit."),
-        Story.says(agreed.by(People.OFFICER).isRefused(file)));
+        CaseScenario.messages(agreed.by(PeopleFixtures.OFFICER).isRefused(file)));
   }
 
   @Test
-  void is_one_to_be_reminded_of_while_it_is_open() {
-    Happening reminds = new Happening.ActionsReminded(java.util.Set.of("action-1"));
-    agreed.by(People.MANAGER).does(reminds);
+  void gets_reminders_while_it_is_open() {
+    JournalEvent reminds = new JournalEvent.ActionsReminded(java.util.Set.of("action-1"));
+    agreed.by(PeopleFixtures.MANAGER).does(reminds);
     assertEquals(
         List.of("Nobody owes anything in one of these actions."),
-        Story.says(
+        CaseScenario.messages(
             agreed
-                .by(People.NURSE)
+                .by(PeopleFixtures.NURSE)
                 .does(reports(Progress.DONE, "Both."))
-                .by(People.MANAGER)
+                .by(PeopleFixtures.MANAGER)
                 .isRefused(reminds)));
   }
 
   @Test
-  void that_is_done_late_is_marked_and_not_refused() {
-    Story late =
+  void that_is_done_late_is_flagged_and_not_refused() {
+    CaseScenario late =
         agreed
             .on("Thu 2 Apr 2026 9:00")
-            .by(People.NURSE)
+            .by(PeopleFixtures.NURSE)
             .does(reports(Progress.DONE, "Both courses."));
-    assertEquals(List.of("It was to be done by 31 March 2026."), late.marked(Mark.Kind.LATE));
+    assertEquals(List.of("It was to be done by 31 March 2026."), late.flagged(EntryFlag.Kind.LATE));
     assertTrue(action(agreed).isOverdue(day("Wed 1 Apr 2026")));
     assertFalse(action(agreed).isOverdue(day("Tue 31 Mar 2026")));
     assertFalse(action(late).isOverdue(day("Thu 2 Apr 2026")));
@@ -162,21 +167,22 @@ class ActionsTest {
         new ActionChanged(
             "action-1",
             "police",
-            Optional.of(People.OFFICER),
+            Optional.of(PeopleFixtures.OFFICER),
             day("Thu 30 Apr 2026"),
             Map.of("reason", new Value.Text("They run the courses now.")));
     assertEquals(
         List.of("Say why it is changed."),
-        Story.says(agreed.by(People.MANAGER).isRefused(changed.answering(Map.of()))));
-    ActionStanding its = action(agreed.by(People.MANAGER).does(changed));
-    assertEquals(Optional.of(People.OFFICER), its.person());
-    assertEquals(day("Thu 30 Apr 2026"), its.by());
-    assertEquals("Run two courses.", its.what().words());
+        CaseScenario.messages(
+            agreed.by(PeopleFixtures.MANAGER).isRefused(changed.withAnswers(Map.of()))));
+    ActionStatus action = action(agreed.by(PeopleFixtures.MANAGER).does(changed));
+    assertEquals(Optional.of(PeopleFixtures.OFFICER), action.person());
+    assertEquals(day("Thu 30 Apr 2026"), action.by());
+    assertEquals("Run two courses.", action.what().words());
   }
 
   @Test
   void is_refused_with_every_reason_at_once() {
-    Happening wrong =
+    JournalEvent wrong =
         new ActionAgreed(
             "action-1",
             "r1",
@@ -193,23 +199,24 @@ class ActionsTest {
             "There is no such recommendation in this case.",
             "Choose the agency that is to do it. Did you mean “police”?",
             "2 March 2026 is before the day on which this happened."),
-        Story.says(referred.by(People.MANAGER).isRefused(wrong)));
+        CaseScenario.messages(referred.by(PeopleFixtures.MANAGER).isRefused(wrong)));
   }
 
   @Test
-  void opens_for_its_owner_though_the_case_does_not() {
+  void is_accessible_to_its_owner_without_access_to_the_case() {
     Authority authority =
         Authority.at(
             agreed.now().instant(),
             agreed.caseFile().frameworks(),
             agreed.caseFile().appointments());
     ActionOwners owners = ActionOwners.of(agreed.caseFile(), authority);
-    assertFalse(Engine.opens(agreed.caseFile(), agreed.stands(), People.CLERK).open());
-    assertTrue(owners.has(People.CLERK, action(agreed)));
-    assertFalse(owners.has(People.OFFICER, action(agreed)));
-    assertFalse(owners.has(People.SCRUTINEER, action(agreed)));
     assertFalse(
-        new ActionOwners(authority, java.util.Set.of(People.CLERK))
-            .has(People.CLERK, action(agreed)));
+        Engine.checkAccess(agreed.caseFile(), agreed.assessment(), PeopleFixtures.CLERK).open());
+    assertTrue(owners.includes(PeopleFixtures.CLERK, action(agreed)));
+    assertFalse(owners.includes(PeopleFixtures.OFFICER, action(agreed)));
+    assertFalse(owners.includes(PeopleFixtures.SCRUTINEER, action(agreed)));
+    assertFalse(
+        new ActionOwners(authority, java.util.Set.of(PeopleFixtures.CLERK))
+            .includes(PeopleFixtures.CLERK, action(agreed)));
   }
 }

@@ -1,9 +1,9 @@
 package org.candour.engine;
 
-import static org.candour.engine.Rules.rule;
-import static org.candour.engine.Story.fact;
-import static org.candour.engine.Story.no;
-import static org.candour.engine.Story.yes;
+import static org.candour.engine.CaseScenario.fact;
+import static org.candour.engine.CaseScenario.no;
+import static org.candour.engine.CaseScenario.yes;
+import static org.candour.engine.RuleFixtures.rule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.criteria.Answer;
 import org.candour.criteria.Value;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.StepStatus;
 import org.candour.form.Field;
-import org.candour.journal.Happening;
-import org.candour.pathway.Guard;
+import org.candour.journal.JournalEvent;
 import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard;
 import org.candour.rule.Rule;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -28,87 +28,96 @@ class AnswersAreFactsTest {
   private static final Field DIED = Northshire.FIRST.facts().get("died");
   private static final Field ABUSE = Northshire.FIRST.facts().get("abuse");
 
-  private static Story begun() {
-    List<Step> steps = new ArrayList<>(Pathway.rapidReview(10).steps());
+  private static CaseScenario begun() {
+    List<Step> steps = new ArrayList<>(PathwayFixtures.rapidReview(10).steps());
     steps.add(
-        Pathway.duty("view", "View", "NS-Z-04", Pathway.MANAGER, Guard.none())
-            .asking(Rules.must(DIED, ASKED))
+        PathwayFixtures.duty("view", "View", "NS-Z-04", PathwayFixtures.MANAGER, StepGuard.none())
+            .asking(RuleFixtures.must(DIED, ASKED))
             .step());
     steps.add(
         new Step.Decision(
             "kind",
             "Kind of learning",
             rule("NS-Z-05", "The Director decides."),
-            Guard.none(),
+            StepGuard.none(),
             List.of(),
-            Pathway.DIRECTOR,
-            List.of(Rules.must(DIED, ASKED), Rules.may(ABUSE)),
-            List.of(Decisions.exercise(), Decisions.option("none")),
+            PathwayFixtures.DIRECTOR,
+            List.of(RuleFixtures.must(DIED, ASKED), RuleFixtures.may(ABUSE)),
+            List.of(DecisionFixtures.exercise(), DecisionFixtures.option("none")),
             Optional.empty(),
             false));
     var framework =
         Northshire.version(
-            1, Dates.day("Thu 1 Jan 2026"), Pathway.with(Pathway.rapidReview(10), steps));
-    return Story.referred(Story.blank(framework, "Mon 2 Mar 2026 9:00"), false)
-        .by(People.MANAGER)
+            1,
+            TestDates.day("Thu 1 Jan 2026"),
+            PathwayFixtures.with(PathwayFixtures.rapidReview(10), steps));
+    return CaseScenario.referred(CaseScenario.blank(framework, "Mon 2 Mar 2026 9:00"), false)
+        .by(PeopleFixtures.MANAGER)
         .does(fact("died", new Value.NotKnown()));
   }
 
-  private static Happening viewed(Value died) {
-    return new Happening.StepDone(
+  private static JournalEvent viewed(Value died) {
+    return new JournalEvent.StepDone(
         "r1", "view", Optional.empty(), Optional.empty(), Map.of("died", died));
   }
 
-  private static Happening decides(String option, Map<String, Value> answers) {
-    return new Happening.DecisionMade(
+  private static JournalEvent decides(String option, Map<String, Value> answers) {
+    return new JournalEvent.DecisionMade(
         "r1", "kind", option, answers, Optional.empty(), Optional.empty());
   }
 
   @Test
   void from_the_entry_that_holds_it() {
-    Story viewed = begun().by(People.MANAGER).does(viewed(yes()));
+    CaseScenario viewed = begun().by(PeopleFixtures.MANAGER).does(viewed(yes()));
 
-    assertEquals(yes(), viewed.stands().facts().of("died"));
-    assertEquals(StepStanding.State.OPEN, viewed.step("family").state());
+    assertEquals(yes(), viewed.assessment().facts().of("died"));
+    assertEquals(StepStatus.State.OPEN, viewed.step("family").state());
   }
 
   @Test
-  void until_it_is_said_otherwise() {
-    Story viewed = begun().by(People.MANAGER).does(viewed(yes()));
+  void until_a_later_entry_changes_it() {
+    CaseScenario viewed = begun().by(PeopleFixtures.MANAGER).does(viewed(yes()));
 
     assertEquals(
-        no(), viewed.by(People.MANAGER).does(fact("died", no())).stands().facts().of("died"));
+        no(),
+        viewed.by(PeopleFixtures.MANAGER).does(fact("died", no())).assessment().facts().of("died"));
   }
 
   @Test
   void as_corrected_when_the_answer_is_corrected() {
-    Story viewed = begun().by(People.MANAGER).does(viewed(yes()));
+    CaseScenario viewed = begun().by(PeopleFixtures.MANAGER).does(viewed(yes()));
     long place = viewed.last().place();
 
-    Story corrected = viewed.by(People.MANAGER).does(Story.corrects(place, "died", no()));
-    assertEquals(no(), corrected.stands().facts().of("died"));
-    Story withdrawn = viewed.by(People.MANAGER).does(Story.withdraws(place));
-    assertEquals(new Value.NotKnown(), withdrawn.stands().facts().of("died"));
+    CaseScenario corrected =
+        viewed.by(PeopleFixtures.MANAGER).does(CaseScenario.corrects(place, "died", no()));
+    assertEquals(no(), corrected.assessment().facts().of("died"));
+    CaseScenario withdrawn = viewed.by(PeopleFixtures.MANAGER).does(CaseScenario.withdraws(place));
+    assertEquals(new Value.NotKnown(), withdrawn.assessment().facts().of("died"));
   }
 
   @Test
   void for_the_options_of_the_very_decision_it_comes_with() {
-    Story story = begun();
+    CaseScenario story = begun();
 
     assertEquals(
         List.of(
             "“Learning exercise” cannot be chosen in this case, because this is not so: the child"
                 + " is alive."),
-        Story.says(
-            story.by(People.DIRECTOR).isRefused(decides("exercise", Map.of("died", yes())))));
-    Story decided = story.by(People.DIRECTOR).does(decides("exercise", Map.of("died", no())));
-    assertEquals(no(), decided.stands().facts().of("died"));
+        CaseScenario.messages(
+            story
+                .by(PeopleFixtures.DIRECTOR)
+                .isRefused(decides("exercise", Map.of("died", yes())))));
+    CaseScenario decided =
+        story.by(PeopleFixtures.DIRECTOR).does(decides("exercise", Map.of("died", no())));
+    assertEquals(no(), decided.assessment().facts().of("died"));
   }
 
   @Test
-  void for_the_tests_that_are_kept_with_that_decision() {
-    Story decided =
-        begun().by(People.DIRECTOR).does(decides("none", Map.of("died", no(), "abuse", no())));
+  void for_the_tests_stored_with_that_decision() {
+    CaseScenario decided =
+        begun()
+            .by(PeopleFixtures.DIRECTOR)
+            .does(decides("none", Map.of("died", no(), "abuse", no())));
 
     assertEquals(
         Optional.of(Answer.NO),
@@ -117,13 +126,13 @@ class AnswersAreFactsTest {
 
   @Test
   void but_not_when_the_report_that_holds_it_has_no_effect() {
-    Story story = begun().on("Wed 11 Mar 2026 14:00");
-    Story breach =
+    CaseScenario story = begun().on("Wed 11 Mar 2026 14:00");
+    CaseScenario breach =
         story
-            .by(People.MANAGER)
-            .reports(Dates.on("Tue 10 Mar 2026"), decides("exercise", Map.of("died", yes())));
+            .by(PeopleFixtures.MANAGER)
+            .reports(TestDates.on("Tue 10 Mar 2026"), decides("exercise", Map.of("died", yes())));
 
     assertTrue(!breach.last().effective());
-    assertEquals(new Value.NotKnown(), breach.stands().facts().of("died"));
+    assertEquals(new Value.NotKnown(), breach.assessment().facts().of("died"));
   }
 }

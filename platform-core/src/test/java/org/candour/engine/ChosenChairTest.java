@@ -1,14 +1,14 @@
 package org.candour.engine;
 
-import static org.candour.engine.Story.chairedBy;
-import static org.candour.engine.Story.decides;
-import static org.candour.engine.Story.fullPanel;
+import static org.candour.engine.CaseScenario.chairedBy;
+import static org.candour.engine.CaseScenario.decides;
+import static org.candour.engine.CaseScenario.fullPanel;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
 import org.candour.body.ChairTurn;
-import org.candour.journal.Mark;
+import org.candour.journal.EntryFlag;
 import org.candour.journal.Sitting;
 import org.candour.quorum.vote.Ballot;
 import org.junit.jupiter.api.DisplayName;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName(
     "A decision under a chair chosen by the attendees notes that, by post and never by name")
 class ChosenChairTest {
-  private final Story ready = Story.referred().returned().on("Wed 11 Mar 2026 14:00");
+  private final CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
 
   /**
    * Builds a sitting without the director, who should chair. It is not quorate, which these tests
@@ -26,11 +26,11 @@ class ChosenChairTest {
   private static Sitting without(Set<ChairTurn> aside) {
     Sitting all =
         chairedBy(
-            People.NURSE,
-            Story.sitting(
+            PeopleFixtures.NURSE,
+            CaseScenario.sitting(
                 "panel",
                 fullPanel().present().stream()
-                    .filter(a -> !a.person().equals(People.DIRECTOR))
+                    .filter(a -> !a.person().equals(PeopleFixtures.DIRECTOR))
                     .toList(),
                 Ballot.AYE));
     return new Sitting(
@@ -49,9 +49,9 @@ class ChosenChairTest {
 
   private List<String> notes(Sitting sitting) {
     return ready
-        .by(People.MANAGER)
-        .reports(Dates.on("Tue 10 Mar 2026"), decides("review", sitting))
-        .marked(Mark.Kind.NOTE);
+        .by(PeopleFixtures.MANAGER)
+        .reports(TestDates.on("Tue 10 Mar 2026"), decides("review", sitting))
+        .flagged(EntryFlag.Kind.NOTE);
   }
 
   @Test

@@ -1,11 +1,11 @@
 package org.candour.engine;
 
-import static org.candour.engine.Chronicle.ANN;
-import static org.candour.engine.Chronicle.BEN;
-import static org.candour.engine.Chronicle.CAT;
-import static org.candour.engine.Chronicle.begun;
-import static org.candour.engine.Chronicle.post;
-import static org.candour.engine.Dates.day;
+import static org.candour.engine.PeopleJournalScenario.ANN;
+import static org.candour.engine.PeopleJournalScenario.BEN;
+import static org.candour.engine.PeopleJournalScenario.CAT;
+import static org.candour.engine.PeopleJournalScenario.begun;
+import static org.candour.engine.PeopleJournalScenario.post;
+import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,10 +15,10 @@ import java.util.Map;
 import org.candour.criteria.Value;
 import org.candour.engine.closure.Closure;
 import org.candour.engine.closure.Closure.State;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.DaysAnswered;
-import org.candour.journal.Happening.DaysClosed;
-import org.candour.journal.Happening.DaysOpened;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.DaysAnswered;
+import org.candour.journal.JournalEvent.DaysClosed;
+import org.candour.journal.JournalEvent.DaysOpened;
 import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -31,27 +31,27 @@ class ClosedDaysTest {
   private static final Map<String, Value> WHY = Map.of("reason", new Value.Text("The heating."));
 
   /** Ann and Ben are the business unit; Cat is not. It is Monday 12 January 2026. */
-  private final Chronicle two =
+  private final PeopleJournalScenario two =
       begun()
           .does(post("m2", BEN, "council", "manager"))
           .does(post("d1", CAT, "council", "director"))
           .on("Mon 12 Jan 2026 9:00");
 
-  private static Happening closed(String from, String until) {
+  private static JournalEvent closed(String from, String until) {
     return new DaysClosed(day(from), day(until), "Staff training");
   }
 
-  private static Happening closed(String on) {
+  private static JournalEvent closed(String on) {
     return closed(on, on);
   }
 
-  private static Closure last(Chronicle its) {
-    List<Closure> all = Engine.closures(its.peopleFile().journal()).all();
+  private static Closure last(PeopleJournalScenario peopleJournalScenario) {
+    List<Closure> all = Engine.closures(peopleJournalScenario.peopleFile().journal()).all();
     return all.get(all.size() - 1);
   }
 
   @Test
-  void is_entered_by_whoever_runs_the_partnership_and_counts_at_once() {
+  void is_entered_by_the_business_unit_and_applies_immediately() {
     Closure closure = last(two.does(closed("Fri 30 Jan 2026")));
     assertEquals(State.CLOSED, closure.state());
     assertEquals("Staff training", closure.name());
@@ -59,7 +59,7 @@ class ClosedDaysTest {
   }
 
   @Test
-  void is_entered_by_nobody_else_and_not_reported() {
+  void cannot_be_entered_by_other_users_or_as_a_report() {
     assertEquals(
         List.of("Days are closed and opened again by the business unit."),
         two.by(CAT).refused(closed("Fri 30 Jan 2026")));
@@ -87,7 +87,8 @@ class ClosedDaysTest {
         "Fri 3 Apr 2026 | Mon 6 Apr 2026"
             + " | Nobody works on any day from 3 April 2026 to 6 April 2026 anyway."
       })
-  void is_refused_in_words_where_it_cannot_be_meant(String from, String until, String says) {
+  void is_refused_with_a_message_if_the_dates_are_implausible(
+      String from, String until, String says) {
     List<Reason> reasons = two.reasons(closed(from, until));
     assertEquals(List.of(says), reasons.stream().map(Reason::says).toList());
     assertTrue(reasons.get(0).remedy().isPresent(), "what would mend it");
@@ -95,7 +96,7 @@ class ClosedDaysTest {
 
   @Test
   void may_have_a_bank_holiday_within_but_no_other_closed_day() {
-    Chronicle easter = two.does(closed("Thu 2 Apr 2026", "Tue 7 Apr 2026"));
+    PeopleJournalScenario easter = two.does(closed("Thu 2 Apr 2026", "Tue 7 Apr 2026"));
     assertEquals(
         List.of("7 April 2026 is closed already: Staff training."),
         easter.refused(closed("Tue 7 Apr 2026", "Wed 8 Apr 2026")));
@@ -116,7 +117,7 @@ class ClosedDaysTest {
 
   @Nested
   class That_has_passed {
-    private final Chronicle asked = two.does(closed("Fri 9 Jan 2026"));
+    private final PeopleJournalScenario asked = two.does(closed("Fri 9 Jan 2026"));
     private final long place = asked.last().place();
 
     @Test
@@ -133,7 +134,7 @@ class ClosedDaysTest {
 
     @Test
     void counts_once_they_agree() {
-      Chronicle agreed = asked.by(BEN).does(new DaysAnswered(place, true, Map.of()));
+      PeopleJournalScenario agreed = asked.by(BEN).does(new DaysAnswered(place, true, Map.of()));
       assertEquals(State.CLOSED, last(agreed).state());
       assertEquals(
           List.of("Nothing waits for a second person there."),
@@ -141,7 +142,7 @@ class ClosedDaysTest {
     }
 
     @Test
-    void is_agreed_to_by_nobody_who_entered_it_or_does_not_run_the_business() {
+    void is_approved_only_by_another_member_of_the_business_unit() {
       assertEquals(
           List.of("You entered it yourself, so you cannot be the second person."),
           asked.by(ANN).refused(new DaysAnswered(place, true, Map.of())));
@@ -151,11 +152,11 @@ class ClosedDaysTest {
     }
 
     @Test
-    void never_counts_where_they_say_no_or_it_is_given_up() {
+    void never_applies_if_rejected_or_abandoned() {
       assertEquals(
           List.of("Say why you do not agree."),
           asked.by(BEN).refused(new DaysAnswered(place, false, Map.of())));
-      Chronicle no = asked.by(BEN).does(new DaysAnswered(place, false, WHY));
+      PeopleJournalScenario no = asked.by(BEN).does(new DaysAnswered(place, false, WHY));
       assertEquals(State.OPEN, last(no).state());
       no.by(ANN).does(closed("Fri 9 Jan 2026"));
       assertEquals(
@@ -164,13 +165,13 @@ class ClosedDaysTest {
   }
 
   @Nested
-  class That_is_taken_back {
-    private final Chronicle closed = two.does(closed("Fri 30 Jan 2026"));
+  class That_is_withdrawn {
+    private final PeopleJournalScenario closed = two.does(closed("Fri 30 Jan 2026"));
     private final long place = closed.last().place();
 
     @Test
     void is_open_again_and_can_be_closed_again() {
-      Chronicle open = closed.does(new DaysOpened(place, false, WHY));
+      PeopleJournalScenario open = closed.does(new DaysOpened(place, false, WHY));
       assertEquals(State.OPEN, last(open).state());
       assertEquals(
           List.of("These days are open again already."),
@@ -179,7 +180,7 @@ class ClosedDaysTest {
     }
 
     @Test
-    void takes_a_reason() {
+    void needs_a_reason() {
       assertEquals(
           List.of("Say why these days are worked after all."),
           closed.refused(new DaysOpened(place, false, Map.of())));
@@ -188,8 +189,8 @@ class ClosedDaysTest {
     }
 
     @Test
-    void takes_a_second_person_where_something_would_no_longer_be_overdue() {
-      Chronicle asked = closed.does(new DaysOpened(place, true, WHY));
+    void needs_a_second_person_if_something_would_no_longer_be_overdue() {
+      PeopleJournalScenario asked = closed.does(new DaysOpened(place, true, WHY));
       assertEquals(State.TO_OPEN, last(asked).state());
       assertTrue(last(asked).counts(), "until somebody has agreed");
       long asks = asked.last().place();
@@ -200,8 +201,9 @@ class ClosedDaysTest {
     }
 
     @Test
-    void takes_one_once_it_has_passed() {
-      Chronicle asked = closed.on("Mon 2 Feb 2026 9:00").does(new DaysOpened(place, false, WHY));
+    void needs_a_second_person_once_it_has_passed() {
+      PeopleJournalScenario asked =
+          closed.on("Mon 2 Feb 2026 9:00").does(new DaysOpened(place, false, WHY));
       assertEquals(State.TO_OPEN, last(asked).state());
     }
   }

@@ -13,11 +13,11 @@ import org.candour.criteria.Value;
 import org.candour.engine.progress.CaseFile;
 import org.candour.engine.ruling.Proposal;
 import org.candour.engine.ruling.Ruling;
-import org.candour.journal.Basis;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.Erasure;
-import org.candour.journal.Happening.ValuesErased;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Erasure;
+import org.candour.journal.JournalEvent.ValuesErased;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
@@ -31,38 +31,42 @@ class ErasureTest {
 
   /** Builds a case whose fact “abuse” is a personal value, in its stored form. */
   private static CaseFile caseFile(Value content) {
-    CaseFile caseFile = Story.referred().on("Tue 3 Mar 2026 9:00").caseFile();
-    List<Entry> journal =
+    CaseFile caseFile = CaseScenario.referred().on("Tue 3 Mar 2026 9:00").caseFile();
+    List<JournalEntry> journal =
         caseFile.journal().stream()
             .map(
                 e -> {
                   Map<String, Value> answers = new HashMap<>(e.what().answers());
                   answers.computeIfPresent(
                       "abuse", (id, v) -> new Value.Personal("v1", "00ff", content));
-                  return new Entry(
-                      e.subject(), e.place(), e.stamp(), e.what().answering(answers), e.verdict());
+                  return new JournalEntry(
+                      e.subject(),
+                      e.place(),
+                      e.stamp(),
+                      e.what().withAnswers(answers),
+                      e.verdict());
                 })
             .toList();
-    return caseFile.only(journal);
+    return caseFile.withJournal(journal);
   }
 
-  private static String refused(PersonId by, Basis basis, Value content, Happening what) {
+  private static String refused(PersonId by, EntryBasis basis, Value content, JournalEvent event) {
     Proposal proposal =
         new Proposal(
-            List.of(what),
-            Dates.at("Tue 3 Mar 2026 9:00"),
-            Dates.at("Tue 3 Mar 2026 9:00").instant(),
+            List.of(event),
+            TestDates.at("Tue 3 Mar 2026 9:00"),
+            TestDates.at("Tue 3 Mar 2026 9:00").instant(),
             new Actor(by, "Business manager"),
             basis,
             Optional.empty());
-    Ruling ruling = Engine.admit(caseFile(content), proposal);
+    Ruling ruling = Engine.validate(caseFile(content), proposal);
     return ruling instanceof Ruling.Refused no
         ? no.reasons().stream().map(Reason::says).collect(Collectors.joining("\n"))
         : "";
   }
 
-  private static String refused(Happening what) {
-    return refused(People.MANAGER, Basis.ACT, new Value.YesNo(true), what);
+  private static String refused(JournalEvent event) {
+    return refused(PeopleFixtures.MANAGER, EntryBasis.ACT, new Value.YesNo(true), event);
   }
 
   private static ValuesErased erasure(long place, String field, String value) {
@@ -75,27 +79,36 @@ class ErasureTest {
   }
 
   @Test
-  void by_nobody_else() {
-    String said =
-        refused(People.SCRUTINEER, Basis.ACT, new Value.YesNo(true), erasure(FACTS, "abuse", "v1"));
-    assertEquals("Personal values are erased by the business unit.", said);
+  void by_no_other_user() {
+    String message =
+        refused(
+            PeopleFixtures.SCRUTINEER,
+            EntryBasis.ACT,
+            new Value.YesNo(true),
+            erasure(FACTS, "abuse", "v1"));
+    assertEquals("Personal values are erased by the business unit.", message);
   }
 
   @Test
   void not_without_a_reason() {
-    String said = refused(new ValuesErased(List.of(new Erasure(FACTS, "abuse", "v1")), Map.of()));
-    assertEquals("Give the reason for the erasure, and who asked for it.", said);
+    String message =
+        refused(new ValuesErased(List.of(new Erasure(FACTS, "abuse", "v1")), Map.of()));
+    assertEquals("Give the reason for the erasure, and who asked for it.", message);
   }
 
   @Test
   void not_as_a_report_of_what_happened_elsewhere() {
-    String said =
-        refused(People.MANAGER, Basis.REPORT, new Value.YesNo(true), erasure(FACTS, "abuse", "v1"));
-    assertEquals("Values are erased here and now, not reported as erased.", said);
+    String message =
+        refused(
+            PeopleFixtures.MANAGER,
+            EntryBasis.REPORT,
+            new Value.YesNo(true),
+            erasure(FACTS, "abuse", "v1"));
+    assertEquals("Values are erased here and now, not reported as erased.", message);
   }
 
   @Test
-  void only_where_they_are() {
+  void only_if_they_exist() {
     assertTrue(refused(erasure(99, "abuse", "")).startsWith("Entry 99 holds no answer"));
     assertTrue(refused(erasure(FACTS, "nothing", "")).startsWith("Entry 2 holds no answer"));
     assertTrue(refused(erasure(FACTS, "child", "")).contains("is no personal value"));
@@ -106,11 +119,15 @@ class ErasureTest {
   void once() {
     assertEquals(
         "“abuse” in entry 2 has been erased already.",
-        refused(People.MANAGER, Basis.ACT, new Value.Erased(), erasure(FACTS, "abuse", "v1")));
-    Erasure one = new Erasure(FACTS, "abuse", "v1");
+        refused(
+            PeopleFixtures.MANAGER,
+            EntryBasis.ACT,
+            new Value.Erased(),
+            erasure(FACTS, "abuse", "v1")));
+    Erasure erasure = new Erasure(FACTS, "abuse", "v1");
     assertEquals(
         "An answer is erased once: name each once.",
-        refused(new ValuesErased(List.of(one, one), REASON)));
+        refused(new ValuesErased(List.of(erasure, erasure), REASON)));
   }
 
   @Test
@@ -120,16 +137,16 @@ class ErasureTest {
         new Proposal(
             List.of(
                 erasure(FACTS, "abuse", "v1"),
-                new Happening.Corrected(
+                new JournalEvent.Corrected(
                     caseFile.journal().size() + 1L,
-                    Happening.Corrected.WITHDRAWN,
-                    Map.of(Happening.Corrected.WITHDRAWN, new Value.YesNo(true)))),
-            Dates.at("Tue 3 Mar 2026 9:00"),
-            Dates.at("Tue 3 Mar 2026 9:00").instant(),
-            new Actor(People.MANAGER, "Business manager"),
-            Basis.ACT,
+                    JournalEvent.Corrected.WITHDRAWN,
+                    Map.of(JournalEvent.Corrected.WITHDRAWN, new Value.YesNo(true)))),
+            TestDates.at("Tue 3 Mar 2026 9:00"),
+            TestDates.at("Tue 3 Mar 2026 9:00").instant(),
+            new Actor(PeopleFixtures.MANAGER, "Business manager"),
+            EntryBasis.ACT,
             Optional.empty());
-    Ruling.Refused refused = (Ruling.Refused) Engine.admit(caseFile, erases);
+    Ruling.Refused refused = (Ruling.Refused) Engine.validate(caseFile, erases);
     assertEquals(
         "An erasure cannot be withdrawn: what was erased is gone.",
         refused.reasons().get(0).says());

@@ -1,6 +1,6 @@
 package org.candour.engine;
 
-import static org.candour.engine.Dates.day;
+import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.engine.progress.Due;
-import org.candour.engine.progress.StepStanding;
-import org.candour.journal.Happening;
-import org.candour.pathway.Anchor;
-import org.candour.pathway.Guard;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.DeadlineAnchor;
 import org.candour.pathway.Owner;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
@@ -26,19 +26,24 @@ import org.junit.jupiter.api.Test;
 class EveryAgencyTest {
   private static final Set<String> ALL = Set.of("council", "police", "icb", "schools");
 
-  private static Story owedBy(Owner owner) {
+  private static CaseScenario owedBy(Owner owner) {
     Step checks =
-        Pathway.duty("returns", "Agency checks", "NS-G-06", owner, Guard.none())
+        PathwayFixtures.duty("returns", "Agency checks", "NS-G-06", owner, StepGuard.none())
             .by(
-                Pathway.within(
-                    "NS-H-31", Pathway.elapsed(5), new Anchor.StepMet("notify", "it was sent")))
+                PathwayFixtures.within(
+                    "NS-H-31",
+                    PathwayFixtures.elapsed(5),
+                    new DeadlineAnchor.StepMet("notify", "it was sent")))
             .answering("return", "nothing")
             .step();
     Step sent =
-        Pathway.duty("notify", "Checks sent", "NS-G-05", Pathway.DIRECTOR, Guard.none()).step();
-    ReviewType rapid = Pathway.with(Pathway.rapidReview(10), List.of(sent, checks));
-    return Story.referred(
-        Story.blank(Northshire.version(1, day("Thu 1 Jan 2026"), rapid), "Mon 2 Mar 2026 9:00"),
+        PathwayFixtures.duty(
+                "notify", "Checks sent", "NS-G-05", PathwayFixtures.DIRECTOR, StepGuard.none())
+            .step();
+    ReviewType rapid = PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(sent, checks));
+    return CaseScenario.referred(
+        CaseScenario.blank(
+            Northshire.version(1, day("Thu 1 Jan 2026"), rapid), "Mon 2 Mar 2026 9:00"),
         false);
   }
 
@@ -46,15 +51,15 @@ class EveryAgencyTest {
     return new Owner.EveryAgency(Optional.empty(), "every agency");
   }
 
-  private static Set<String> owing(Story story) {
+  private static Set<String> owing(CaseScenario story) {
     return story.step("returns").due().stream()
-        .filter(Due::isOpen)
-        .map(Due::owes)
+        .filter(StepDeadline::isOpen)
+        .map(StepDeadline::owes)
         .collect(Collectors.toSet());
   }
 
-  private static Story answers(Story story, PersonId who, String agency) {
-    return story.by(who).does(Story.returns(agency));
+  private static CaseScenario answers(CaseScenario story, PersonId who, String agency) {
+    return story.by(who).does(CaseScenario.returns(agency));
   }
 
   @Test
@@ -65,33 +70,44 @@ class EveryAgencyTest {
 
   @Test
   void is_done_once_the_last_of_them_has_answered() {
-    Story three =
+    CaseScenario three =
         answers(
-            answers(answers(owedBy(every()), People.MANAGER, "council"), People.OFFICER, "police"),
-            People.CLERK,
+            answers(
+                answers(owedBy(every()), PeopleFixtures.MANAGER, "council"),
+                PeopleFixtures.OFFICER,
+                "police"),
+            PeopleFixtures.CLERK,
             "icb");
-    assertEquals(StepStanding.State.OPEN, three.step("returns").state());
+    assertEquals(StepStatus.State.OPEN, three.step("returns").state());
     assertEquals(Set.of("agency:schools"), owing(three));
-    Story all = answers(three, People.HEAD, "schools");
-    assertEquals(StepStanding.State.MET, all.step("returns").state());
+    CaseScenario all = answers(three, PeopleFixtures.HEAD, "schools");
+    assertEquals(StepStatus.State.MET, all.step("returns").state());
   }
 
   @Test
-  void opens_the_case_for_an_agency_until_it_has_answered() {
-    Story asked = owedBy(every());
-    assertTrue(Engine.opens(asked.caseFile(), asked.stands(), People.CLERK).open());
-    Story answered = answers(asked, People.CLERK, "icb");
-    assertFalse(Engine.opens(answered.caseFile(), answered.stands(), People.CLERK).open());
-    Story involved =
-        answered.by(People.MANAGER).does(new Happening.AgenciesNamed("r1", Set.of("icb")));
-    assertTrue(Engine.opens(involved.caseFile(), involved.stands(), People.CLERK).open());
+  void gives_an_agency_access_to_the_case_until_it_has_answered() {
+    CaseScenario asked = owedBy(every());
+    assertTrue(
+        Engine.checkAccess(asked.caseFile(), asked.assessment(), PeopleFixtures.CLERK).open());
+    CaseScenario answered = answers(asked, PeopleFixtures.CLERK, "icb");
+    assertFalse(
+        Engine.checkAccess(answered.caseFile(), answered.assessment(), PeopleFixtures.CLERK)
+            .open());
+    CaseScenario involved =
+        answered
+            .by(PeopleFixtures.MANAGER)
+            .does(new JournalEvent.AgenciesNamed("r1", Set.of("icb")));
+    assertTrue(
+        Engine.checkAccess(involved.caseFile(), involved.assessment(), PeopleFixtures.CLERK)
+            .open());
   }
 
   @Test
   void of_one_kind_is_owed_by_those_of_that_kind_alone() {
-    Story asked = owedBy(new Owner.EveryAgency(Optional.of("statutory"), "every statutory agency"));
+    CaseScenario asked =
+        owedBy(new Owner.EveryAgency(Optional.of("statutory"), "every statutory agency"));
     assertEquals(Set.of("agency:council", "agency:police", "agency:icb"), owing(asked));
-    List<Reason> refused = asked.by(People.HEAD).isRefused(Story.returns("schools"));
+    List<Reason> refused = asked.by(PeopleFixtures.HEAD).isRefused(CaseScenario.returns("schools"));
     assertEquals("Northshire Schools has not been asked in this review.", refused.get(0).says());
     assertEquals(
         Optional.of("Only every statutory agency owes this answer."), refused.get(0).remedy());
@@ -99,7 +115,8 @@ class EveryAgencyTest {
 
   @Test
   void is_answered_by_each_for_itself_alone() {
-    List<Reason> refused = owedBy(every()).by(People.CLERK).isRefused(Story.returns("police"));
+    List<Reason> refused =
+        owedBy(every()).by(PeopleFixtures.CLERK).isRefused(CaseScenario.returns("police"));
     assertEquals(Reason.Kind.AUTHORITY, refused.get(0).kind());
   }
 }

@@ -1,11 +1,11 @@
 package org.candour.engine;
 
-import static org.candour.engine.Dates.day;
-import static org.candour.engine.Dates.on;
-import static org.candour.engine.Story.corrects;
-import static org.candour.engine.Story.extended;
-import static org.candour.engine.Story.notified;
-import static org.candour.engine.Story.yes;
+import static org.candour.engine.CaseScenario.corrects;
+import static org.candour.engine.CaseScenario.extended;
+import static org.candour.engine.CaseScenario.notified;
+import static org.candour.engine.CaseScenario.yes;
+import static org.candour.engine.TestDates.day;
+import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.criteria.Value;
-import org.candour.engine.progress.Due;
-import org.candour.journal.Happening;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.journal.JournalEvent;
 import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -23,16 +23,16 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("An extension needs an authorised user, a later date and a reason")
 class ExtensionAdmissionTest {
-  private final Story asked = Story.referred().asked();
-  private final Happening extended = extended("returns", "NS-H-03", "Fri 20 Mar 2026");
+  private final CaseScenario asked = CaseScenario.referred().asked();
+  private final JournalEvent extended = extended("returns", "NS-H-03", "Fri 20 Mar 2026");
 
   @Nested
   class Given {
-    private final Story given = asked.by(People.DIRECTOR).does(extended);
+    private final CaseScenario given = asked.by(PeopleFixtures.DIRECTOR).does(extended);
 
     @Test
     void it_moves_the_day_and_says_what_it_was_before() {
-      Due due = given.due("returns", "NS-H-03");
+      StepDeadline due = given.due("returns", "NS-H-03");
 
       assertEquals(Optional.of(day("Fri 20 Mar 2026")), due.day());
       assertEquals(Optional.of(day("Fri 13 Mar 2026")), due.extendedFrom());
@@ -43,33 +43,34 @@ class ExtensionAdmissionTest {
     }
 
     @Test
-    void it_is_kept_until_the_end_of_the_new_day() {
+    void it_lasts_until_the_end_of_the_new_day() {
       assertEquals(
-          Due.State.OPEN,
-          Story.due(given.about("Fri 20 Mar 2026 23:59"), "returns", "NS-H-03").state());
+          StepDeadline.State.OPEN,
+          CaseScenario.due(given.about("Fri 20 Mar 2026 23:59"), "returns", "NS-H-03").state());
       assertEquals(
-          Due.State.OVERDUE,
-          Story.due(given.about("Sat 21 Mar 2026 0:00"), "returns", "NS-H-03").state());
+          StepDeadline.State.OVERDUE,
+          CaseScenario.due(given.about("Sat 21 Mar 2026 0:00"), "returns", "NS-H-03").state());
     }
 
     @Test
     void it_may_be_given_again() {
-      Story again =
-          given.by(People.DIRECTOR).does(extended("returns", "NS-H-03", "Tue 24 Mar 2026"));
+      CaseScenario again =
+          given.by(PeopleFixtures.DIRECTOR).does(extended("returns", "NS-H-03", "Tue 24 Mar 2026"));
 
       assertEquals(Optional.of(day("Tue 24 Mar 2026")), again.due("returns", "NS-H-03").day());
     }
 
     @Test
-    void it_never_shortens_a_limit_whose_first_day_is_put_right() {
-      Due due =
-          Story.referred()
-              .by(People.DIRECTOR)
+    void it_never_shortens_a_limit_whose_start_date_is_corrected() {
+      StepDeadline due =
+          CaseScenario.referred()
+              .by(PeopleFixtures.DIRECTOR)
               .does(extended("returns", "NS-H-03", "Mon 16 Mar 2026"))
               .on("Thu 5 Mar 2026 9:00")
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .does(
-                  corrects(3, Happening.Corrected.HAPPENED, new Value.Moment(on("Wed 4 Mar 2026"))))
+                  corrects(
+                      3, JournalEvent.Corrected.HAPPENED, new Value.Moment(on("Wed 4 Mar 2026"))))
               .due("returns", "NS-H-03");
 
       assertEquals(Optional.of(day("Tue 17 Mar 2026")), due.day());
@@ -77,10 +78,10 @@ class ExtensionAdmissionTest {
     }
 
     @Test
-    void it_is_said_when_nobody_works_on_the_new_day() {
+    void it_notes_when_the_new_date_is_not_a_working_day() {
       assertEquals(Optional.empty(), given.due("returns", "NS-H-03").closed());
-      Story onASaturday =
-          asked.by(People.DIRECTOR).does(extended("returns", "NS-H-03", "Sat 21 Mar 2026"));
+      CaseScenario onASaturday =
+          asked.by(PeopleFixtures.DIRECTOR).does(extended("returns", "NS-H-03", "Sat 21 Mar 2026"));
       assertEquals(Optional.of("Saturday"), onASaturday.due("returns", "NS-H-03").closed());
     }
 
@@ -88,9 +89,9 @@ class ExtensionAdmissionTest {
     void it_is_never_to_an_earlier_day() {
       assertEquals(
           List.of("The new day has to be later than 20 March 2026."),
-          Story.says(
+          CaseScenario.messages(
               given
-                  .by(People.DIRECTOR)
+                  .by(PeopleFixtures.DIRECTOR)
                   .isRefused(extended("returns", "NS-H-03", "Fri 20 Mar 2026"))));
     }
   }
@@ -98,39 +99,46 @@ class ExtensionAdmissionTest {
   @Nested
   class Refused {
     @Test
-    void to_somebody_who_may_not_give_it() {
-      List<Reason> refused = asked.by(People.OFFICER).isRefused(extended);
+    void to_an_unauthorised_user() {
+      List<Reason> refused = asked.by(PeopleFixtures.OFFICER).isRefused(extended);
 
       assertEquals(
-          List.of("Only the chair of the Review Panel may extend this."), Story.says(refused));
+          List.of("Only the chair of the Review Panel may extend this."),
+          CaseScenario.messages(refused));
       assertEquals("NS-H-04", refused.get(0).rule().orElseThrow().id().value());
     }
 
     @Test
     void to_the_business_unit_as_its_own_act_but_not_as_a_report() {
-      assertEquals(1, asked.by(People.MANAGER).isRefused(extended).size());
+      assertEquals(1, asked.by(PeopleFixtures.MANAGER).isRefused(extended).size());
       assertTrue(
-          asked.by(People.MANAGER).reports(on("Mon 2 Mar 2026"), extended).last().effective());
+          asked
+              .by(PeopleFixtures.MANAGER)
+              .reports(on("Mon 2 Mar 2026"), extended)
+              .last()
+              .effective());
     }
 
     @Test
-    void where_the_framework_knows_no_extension() {
+    void where_the_framework_allows_no_extension() {
       List<Reason> refused =
-          asked.by(People.DIRECTOR).isRefused(extended("notice", "NS-H-01", "Fri 20 Mar 2026"));
+          asked
+              .by(PeopleFixtures.DIRECTOR)
+              .isRefused(extended("notice", "NS-H-01", "Fri 20 Mar 2026"));
 
       assertEquals(
           List.of("The time limit of “Notify the national panel” cannot be extended."),
-          Story.says(refused));
+          CaseScenario.messages(refused));
       assertEquals(
           Optional.of("If it will be missed, carry on: it is recorded and marked late."),
           refused.get(0).remedy());
     }
 
     @Test
-    void where_the_framework_knows_no_extension_a_report_of_one_has_no_effect() {
-      Story reported =
+    void where_the_framework_allows_no_extension_a_report_of_one_has_no_effect() {
+      CaseScenario reported =
           asked
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .reports(on("Mon 2 Mar 2026"), extended("notice", "NS-H-01", "Fri 20 Mar 2026"));
 
       assertFalse(reported.last().effective());
@@ -140,13 +148,14 @@ class ExtensionAdmissionTest {
     @Test
     void to_a_day_set_for_a_case_that_had_already_passed() {
       List<Reason> refused =
-          Story.referred()
+          CaseScenario.referred()
               .decided("review")
-              .by(People.DIRECTOR)
+              .by(PeopleFixtures.DIRECTOR)
               .isRefused(extended("commission", "NS-H-10", "Tue 10 Mar 2026"));
 
       assertEquals(
-          List.of("10 March 2026 had passed by 11 March 2026 at 2pm."), Story.says(refused));
+          List.of("10 March 2026 had passed by 11 March 2026 at 2pm."),
+          CaseScenario.messages(refused));
       assertEquals(Optional.of("until"), refused.get(0).field());
     }
 
@@ -154,11 +163,11 @@ class ExtensionAdmissionTest {
     void without_a_reason() {
       assertEquals(
           List.of("Give the reason for the new date."),
-          Story.says(
+          CaseScenario.messages(
               asked
-                  .by(People.DIRECTOR)
+                  .by(PeopleFixtures.DIRECTOR)
                   .isRefused(
-                      new Happening.Extended(
+                      new JournalEvent.Extended(
                           "r1", "returns", "NS-H-03", day("Fri 20 Mar 2026"), Map.of()))));
     }
 
@@ -166,28 +175,28 @@ class ExtensionAdmissionTest {
     void for_a_limit_the_step_does_not_have() {
       assertEquals(
           List.of("“Return what you hold” has no time limit of that rule."),
-          Story.says(
+          CaseScenario.messages(
               asked
-                  .by(People.DIRECTOR)
+                  .by(PeopleFixtures.DIRECTOR)
                   .isRefused(extended("returns", "NS-H-99", "Fri 20 Mar 2026"))));
     }
 
     @Test
     void for_what_was_done_already_so_that_late_stays_late() {
-      Story done = Story.referred().returned();
+      CaseScenario done = CaseScenario.referred().returned();
 
       assertEquals(
           List.of(
               "“Return what you hold” has already been recorded, so its date no longer changes."),
-          Story.says(done.by(People.DIRECTOR).isRefused(extended)));
+          CaseScenario.messages(done.by(PeopleFixtures.DIRECTOR).isRefused(extended)));
     }
 
     @Test
     void for_what_is_not_asked_in_this_case() {
       assertTrue(
-          Story.says(
+          CaseScenario.messages(
                   asked
-                      .by(People.DIRECTOR)
+                      .by(PeopleFixtures.DIRECTOR)
                       .isRefused(extended("family", "NS-H-09", "Fri 20 Mar 2026")))
               .contains("“Tell the family” is not asked for in this case."));
     }
@@ -195,8 +204,12 @@ class ExtensionAdmissionTest {
 
   @Test
   void changes_only_the_limit_of_the_step_it_names() {
-    Story given =
-        asked.by(People.DIRECTOR).does(extended).by(People.DIRECTOR).does(notified(yes()));
+    CaseScenario given =
+        asked
+            .by(PeopleFixtures.DIRECTOR)
+            .does(extended)
+            .by(PeopleFixtures.DIRECTOR)
+            .does(notified(yes()));
 
     assertEquals(Optional.of(day("Fri 6 Mar 2026")), given.due("notice", "NS-H-01").day());
   }

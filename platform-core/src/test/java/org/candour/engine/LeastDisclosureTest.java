@@ -1,13 +1,13 @@
 package org.candour.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.engine.Dates.day;
-import static org.candour.engine.People.CLERK;
-import static org.candour.engine.People.DIRECTOR;
-import static org.candour.engine.People.MANAGER;
-import static org.candour.engine.People.NURSE;
-import static org.candour.engine.People.OFFICER;
-import static org.candour.engine.People.SCRUTINEER;
+import static org.candour.engine.PeopleFixtures.CLERK;
+import static org.candour.engine.PeopleFixtures.DIRECTOR;
+import static org.candour.engine.PeopleFixtures.MANAGER;
+import static org.candour.engine.PeopleFixtures.NURSE;
+import static org.candour.engine.PeopleFixtures.OFFICER;
+import static org.candour.engine.PeopleFixtures.SCRUTINEER;
+import static org.candour.engine.TestDates.day;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,25 +16,25 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.criteria.Value;
 import org.candour.engine.access.VisibleCase;
-import org.candour.engine.actions.ActionStanding;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.actions.ActionStatus;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
 import org.candour.framework.Framework;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.AccessAsked;
-import org.candour.journal.Happening.AccessGiven;
-import org.candour.journal.Happening.ActionAgreed;
-import org.candour.journal.Happening.ConflictDeclared;
-import org.candour.journal.Happening.DecisionMade;
-import org.candour.journal.Happening.HoldPlaced;
-import org.candour.journal.Happening.StepDone;
-import org.candour.journal.Happening.TakesPart;
-import org.candour.pathway.Access;
-import org.candour.pathway.Guard;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.AccessAsked;
+import org.candour.journal.JournalEvent.AccessGiven;
+import org.candour.journal.JournalEvent.ActionAgreed;
+import org.candour.journal.JournalEvent.ConflictDeclared;
+import org.candour.journal.JournalEvent.DecisionMade;
+import org.candour.journal.JournalEvent.HoldPlaced;
+import org.candour.journal.JournalEvent.StepDone;
+import org.candour.journal.JournalEvent.TakesPart;
+import org.candour.pathway.CaseAccessRules;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
@@ -46,37 +46,38 @@ import org.junit.jupiter.api.Test;
 class LeastDisclosureTest {
   private static final Owner INVOLVED = new Owner.EachInvolvedAgency("each agency involved");
 
-  private final Story returned = returned(withOutcomeNotice());
+  private final CaseScenario returned = returned(withOutcomeNotice());
 
   private static Framework withOutcomeNotice() {
-    ReviewType plain = Pathway.rapidReview(10);
+    ReviewType plain = PathwayFixtures.rapidReview(10);
     Step notice =
-        Pathway.duty(
+        PathwayFixtures.duty(
                 "inform",
                 "Inform the agencies",
                 "NS-K-30",
-                Pathway.MANAGER,
-                new Guard(Optional.empty(), List.of(new Guard.After("what-next", Set.of()))))
+                PathwayFixtures.MANAGER,
+                new StepGuard(
+                    Optional.empty(), List.of(new StepGuard.After("what-next", Set.of()))))
             .step();
     List<Step> steps = new ArrayList<>(plain.steps());
-    steps.add(Duty.telling(notice, INVOLVED));
-    return Northshire.version(1, day("Thu 1 Jan 2026"), Pathway.with(plain, steps));
+    steps.add(DutyBuilder.notifying(notice, INVOLVED));
+    return Northshire.version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
   }
 
-  private static Story returned(Framework framework) {
-    return Story.referred(Story.blank(framework, "Mon 2 Mar 2026 9:00"), false)
+  private static CaseScenario returned(Framework framework) {
+    return CaseScenario.referred(CaseScenario.blank(framework, "Mon 2 Mar 2026 9:00"), false)
         .asked()
         .by(MANAGER)
         .does(new TakesPart("icb", CLERK, true), new TakesPart("police", OFFICER, true))
         .by(DIRECTOR)
-        .does(Story.returns("council"))
+        .does(CaseScenario.returns("council"))
         .by(OFFICER)
         .does(returnOf("police", "POLICE-RETURN"))
         .by(CLERK)
         .does(returnOf("icb", "HEALTH-RETURN"));
   }
 
-  private static Happening returnOf(String agency, String text) {
+  private static JournalEvent returnOf(String agency, String text) {
     return new StepDone(
         "r1", "returns", Optional.of(agency), Optional.of("return"), text("note", text));
   }
@@ -85,7 +86,7 @@ class LeastDisclosureTest {
     return Map.of(field, new Value.Text(text));
   }
 
-  private static Happening action(String id, String agency, String text) {
+  private static JournalEvent action(String id, String agency, String text) {
     return new ActionAgreed(
         id,
         "r1",
@@ -97,23 +98,23 @@ class LeastDisclosureTest {
         text(ActionAgreed.TEXT, text));
   }
 
-  private static VisibleCase view(Story story, PersonId person) {
-    return Engine.seen(story.caseFile(), story.stands(), person);
+  private static VisibleCase view(CaseScenario story, PersonId person) {
+    return Engine.visibleTo(story.caseFile(), story.assessment(), person);
   }
 
-  private static String journal(Story story, PersonId person) {
+  private static String journal(CaseScenario story, PersonId person) {
     return view(story, person).journal().toString();
   }
 
-  private static ReviewStanding review(Story story, PersonId person) {
+  private static ReviewStatus review(CaseScenario story, PersonId person) {
     return view(story, person).assessment().review("r1").orElseThrow();
   }
 
-  private Story decided() {
+  private CaseScenario decided() {
     return returned
         .on("Wed 11 Mar 2026 14:00")
         .by(MANAGER)
-        .does(Story.decides("review", Story.fullPanel()));
+        .does(CaseScenario.decides("review", CaseScenario.fullPanel()));
   }
 
   @Nested
@@ -144,12 +145,12 @@ class LeastDisclosureTest {
     @Test
     void sees_neither_corrections_to_another_return_nor_its_files() {
       long police = returned.last().place() - 1;
-      Story amended =
+      CaseScenario amended =
           returned
               .by(OFFICER)
-              .does(Story.corrects(police, "note", new Value.Text("CORRECTED")))
+              .does(CaseScenario.corrects(police, "note", new Value.Text("CORRECTED")))
               .by(OFFICER)
-              .does(Story.attaches("returns", Optional.of("police")));
+              .does(CaseScenario.attaches("returns", Optional.of("police")));
       assertThat(view(amended, CLERK).journal()).isEqualTo(view(returned, CLERK).journal());
       assertThat(journal(amended, NURSE)).contains("CORRECTED");
     }
@@ -158,8 +159,8 @@ class LeastDisclosureTest {
     void sees_the_outcome_only_once_notified_and_never_the_decision_record() {
       assertThat(review(decided(), CLERK).step("what-next")).isEmpty();
 
-      Story notified = decided().by(MANAGER).does(Story.done("inform"));
-      assertThat(review(notified, CLERK).step("what-next").flatMap(StepStanding::outcome))
+      CaseScenario notified = decided().by(MANAGER).does(CaseScenario.done("inform"));
+      assertThat(review(notified, CLERK).step("what-next").flatMap(StepStatus::outcome))
           .contains("review");
       assertThat(view(notified, CLERK).journal())
           .noneMatch(entry -> entry.what() instanceof DecisionMade);
@@ -167,25 +168,25 @@ class LeastDisclosureTest {
 
     @Test
     void sees_only_its_own_actions() {
-      Story agreed =
+      CaseScenario agreed =
           returned
               .by(MANAGER)
               .does(
                   action("action-1", "police", "POLICE-ACTION"),
                   action("action-2", "icb", "HEALTH-ACTION"));
       assertThat(view(agreed, CLERK).assessment().plan().actions())
-          .extracting(ActionStanding::action)
+          .extracting(ActionStatus::action)
           .containsExactly("action-2");
       assertThat(journal(agreed, CLERK)).doesNotContain("POLICE-ACTION");
     }
 
     @Test
     void learns_nothing_from_a_refused_command() {
-      Story decided = decided();
-      Happening attempt = Story.decides("review", Story.fullPanel());
+      CaseScenario decided = decided();
+      JournalEvent attempt = CaseScenario.decides("review", CaseScenario.fullPanel());
       List<Reason> all = decided.by(CLERK).isRefused(attempt);
       List<Reason> told =
-          Engine.visibility(decided.caseFile(), decided.stands(), CLERK)
+          Engine.visibility(decided.caseFile(), decided.assessment(), CLERK)
               .refusal(List.of(attempt), all);
       assertThat(all).anyMatch(reason -> reason.kind() != Reason.Kind.AUTHORITY);
       assertThat(told).isNotEmpty().allMatch(reason -> reason.kind() == Reason.Kind.AUTHORITY);
@@ -197,13 +198,14 @@ class LeastDisclosureTest {
           new Paper(
               "returns",
               "All returns",
-              Rules.rule("NS-M-09", "The agencies see all returns."),
+              RuleFixtures.rule("NS-M-09", "The agencies see all returns."),
               "rapid",
               List.of("returns"),
               List.of(
                   new Paper.Access(
                       INVOLVED, Optional.empty(), Optional.empty(), Optional.empty())));
-      Story shared = returned(Northshire.having(Access.notSet(), Map.of("returns", paper)));
+      CaseScenario shared =
+          returned(Northshire.having(CaseAccessRules.notSet(), Map.of("returns", paper)));
       assertThat(journal(shared, CLERK))
           .contains("POLICE-RETURN")
           .doesNotContain("A fall down the stairs");
@@ -228,10 +230,10 @@ class LeastDisclosureTest {
 
   @Test
   void the_reason_for_a_conflict_of_interest_or_a_legal_hold_is_for_those_who_manage_it() {
-    Story story =
+    CaseScenario story =
         returned
             .by(MANAGER)
-            .does(new ConflictDeclared(People.SERGEANT, text("reason", "THE-AUNT")))
+            .does(new ConflictDeclared(PeopleFixtures.SERGEANT, text("reason", "THE-AUNT")))
             .by(MANAGER)
             .does(new HoldPlaced(Optional.empty(), Optional.empty(), text("reason", "AN-INQUEST")));
     assertThat(journal(story, MANAGER)).contains("THE-AUNT", "AN-INQUEST");
@@ -245,44 +247,50 @@ class LeastDisclosureTest {
 
   @Test
   void the_chair_of_a_body_that_the_case_has_not_come_to_manages_no_conflicts() {
-    ReviewType plain = Pathway.rapidReview(10);
-    Guard afterDecision =
-        new Guard(Optional.empty(), List.of(new Guard.After("what-next", Set.of())));
+    ReviewType plain = PathwayFixtures.rapidReview(10);
+    StepGuard afterDecision =
+        new StepGuard(Optional.empty(), List.of(new StepGuard.After("what-next", Set.of())));
     List<Step> steps = new ArrayList<>(plain.steps());
     steps.add(
-        Pathway.duty(
+        PathwayFixtures.duty(
                 "sign",
                 "Sign off",
                 "NS-K-31",
                 new Owner.OfBody("board", "the Board"),
                 afterDecision)
             .step());
-    Story early =
-        returned(Northshire.version(1, day("Thu 1 Jan 2026"), Pathway.with(plain, steps)));
-    Story decided =
+    CaseScenario early =
+        returned(Northshire.version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps)));
+    CaseScenario decided =
         early
             .on("Wed 11 Mar 2026 14:00")
             .by(MANAGER)
-            .does(Story.decides("review", Story.fullPanel()));
+            .does(CaseScenario.decides("review", CaseScenario.fullPanel()));
 
-    assertThat(Engine.declares(early.caseFile(), early.stands(), People.CHIEF)).isFalse();
-    assertThat(journal(early, People.CHIEF)).doesNotContain("POLICE-RETURN");
-    assertThat(Engine.declares(decided.caseFile(), decided.stands(), People.CHIEF)).isTrue();
-    assertThat(journal(decided, People.CHIEF)).contains("POLICE-RETURN");
+    assertThat(
+            Engine.mayDeclareConflicts(early.caseFile(), early.assessment(), PeopleFixtures.CHIEF))
+        .isFalse();
+    assertThat(journal(early, PeopleFixtures.CHIEF)).doesNotContain("POLICE-RETURN");
+    assertThat(
+            Engine.mayDeclareConflicts(
+                decided.caseFile(), decided.assessment(), PeopleFixtures.CHIEF))
+        .isTrue();
+    assertThat(journal(decided, PeopleFixtures.CHIEF)).contains("POLICE-RETURN");
   }
 
   @Test
   void a_person_granted_access_reads_the_review_but_others_do_not_read_why_they_asked() {
-    Story granted =
+    CaseScenario granted =
         returned
-            .by(People.COMMISSIONER)
-            .does(new AccessAsked(People.COMMISSIONER, text("reason", "A-COMPLAINT")))
+            .by(PeopleFixtures.COMMISSIONER)
+            .does(new AccessAsked(PeopleFixtures.COMMISSIONER, text("reason", "A-COMPLAINT")))
             .by(MANAGER)
-            .does(new AccessGiven(People.COMMISSIONER, day("Tue 31 Mar 2026"), Map.of()));
-    assertThat(journal(granted, People.COMMISSIONER)).contains("HEALTH-RETURN", "A-COMPLAINT");
+            .does(new AccessGiven(PeopleFixtures.COMMISSIONER, day("Tue 31 Mar 2026"), Map.of()));
+    assertThat(journal(granted, PeopleFixtures.COMMISSIONER))
+        .contains("HEALTH-RETURN", "A-COMPLAINT");
     assertThat(journal(granted, MANAGER)).contains("A-COMPLAINT");
     assertThat(journal(granted, NURSE)).doesNotContain("A-COMPLAINT");
-    assertThat(journal(granted.on("Wed 1 Apr 2026 9:00"), People.COMMISSIONER))
+    assertThat(journal(granted.on("Wed 1 Apr 2026 9:00"), PeopleFixtures.COMMISSIONER))
         .doesNotContain("HEALTH-RETURN");
   }
 }

@@ -4,13 +4,13 @@ import static org.candour.body.AttendanceClass.DEPUTY;
 import static org.candour.body.AttendanceClass.INVITEE;
 import static org.candour.body.AttendanceClass.IN_ATTENDANCE;
 import static org.candour.body.AttendanceClass.MEMBER;
-import static org.candour.engine.Dates.at;
-import static org.candour.engine.Dates.on;
-import static org.candour.engine.Sessions.arrives;
-import static org.candour.engine.Sessions.called;
-import static org.candour.engine.Sessions.leaves;
-import static org.candour.engine.Sessions.listed;
-import static org.candour.engine.Sessions.standsAside;
+import static org.candour.engine.MeetingScenario.arrives;
+import static org.candour.engine.MeetingScenario.called;
+import static org.candour.engine.MeetingScenario.leaves;
+import static org.candour.engine.MeetingScenario.listed;
+import static org.candour.engine.MeetingScenario.standsAside;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.on;
 import static org.candour.quorum.QuorumVerdict.State.NOT_QUORATE;
 import static org.candour.quorum.QuorumVerdict.State.NOT_SET;
 import static org.candour.quorum.QuorumVerdict.State.QUORATE;
@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.body.AttendanceClass;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.criteria.Value;
-import org.candour.journal.Happening;
-import org.candour.journal.Mark;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
 import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -33,43 +33,46 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A meeting is validated per item, against who is present at the time")
 class MeetingTest {
-  private final Sessions empty = Sessions.ofThePanel();
-  private final Sessions full = empty.with(People.DIRECTOR, People.INSPECTOR, People.NURSE);
+  private final MeetingScenario empty = MeetingScenario.ofThePanel();
+  private final MeetingScenario full =
+      empty.with(PeopleFixtures.DIRECTOR, PeopleFixtures.INSPECTOR, PeopleFixtures.NURSE);
 
   @Nested
   class Quorum {
     @Test
-    void is_met_once_everybody_it_asks_for_has_come_in() {
-      Sessions two = empty.with(People.DIRECTOR, People.INSPECTOR);
+    void is_met_once_all_required_members_have_arrived() {
+      MeetingScenario two = empty.with(PeopleFixtures.DIRECTOR, PeopleFixtures.INSPECTOR);
 
       assertEquals(NOT_QUORATE, two.item("school").quorum().state());
-      assertEquals(QUORATE, two.with(People.NURSE).item("school").quorum().state());
+      assertEquals(QUORATE, two.with(PeopleFixtures.NURSE).item("school").quorum().state());
     }
 
     @Test
     void is_lost_when_one_of_them_leaves() {
-      Sessions left = full.by(People.MANAGER).records(leaves(People.NURSE));
+      MeetingScenario left = full.by(PeopleFixtures.MANAGER).records(leaves(PeopleFixtures.NURSE));
 
       assertEquals(NOT_QUORATE, left.item("school").quorum().state());
       assertEquals(
-          List.of(People.NURSE), left.stands().left().stream().map(a -> a.person()).toList());
+          List.of(PeopleFixtures.NURSE),
+          left.status().left().stream().map(a -> a.person()).toList());
     }
 
     @Test
     void is_met_again_when_they_come_back() {
-      Sessions back =
-          full.by(People.MANAGER)
-              .records(leaves(People.NURSE))
-              .by(People.MANAGER)
-              .records(arrives(People.NURSE, MEMBER));
+      MeetingScenario back =
+          full.by(PeopleFixtures.MANAGER)
+              .records(leaves(PeopleFixtures.NURSE))
+              .by(PeopleFixtures.MANAGER)
+              .records(arrives(PeopleFixtures.NURSE, MEMBER));
 
       assertEquals(QUORATE, back.item("school").quorum().state());
-      assertEquals(List.of(), back.stands().left());
+      assertEquals(List.of(), back.status().left());
     }
 
     @Test
-    void is_judged_for_each_item_without_those_who_have_an_interest_in_it() {
-      Sessions aside = full.by(People.NURSE).records(standsAside("school", People.NURSE));
+    void is_checked_for_each_item_without_those_who_have_an_interest_in_it() {
+      MeetingScenario aside =
+          full.by(PeopleFixtures.NURSE).records(standsAside("school", PeopleFixtures.NURSE));
 
       assertEquals(NOT_QUORATE, aside.item("school").quorum().state());
       assertEquals(1, aside.item("school").sitting().withdrawn());
@@ -79,27 +82,27 @@ class MeetingTest {
 
     @Test
     void is_not_lost_by_an_interest_in_the_same_item_of_another_meeting() {
-      Sessions two =
-          full.by(People.MANAGER)
+      MeetingScenario two =
+          full.by(PeopleFixtures.MANAGER)
               .records(called("m2", "Thu 12 Mar 2026 14:00"))
-              .by(People.MANAGER)
-              .records(new Happening.ItemListed("m2", "school", "school", "r1", "what-next"))
-              .by(People.NURSE)
-              .records(new Happening.InterestDeclared("m2", "school", People.NURSE));
+              .by(PeopleFixtures.MANAGER)
+              .records(new JournalEvent.ItemListed("m2", "school", "school", "r1", "what-next"))
+              .by(PeopleFixtures.NURSE)
+              .records(new JournalEvent.InterestDeclared("m2", "school", PeopleFixtures.NURSE));
 
       assertEquals(QUORATE, two.item("school").quorum().state());
     }
 
     @Test
-    void that_is_not_set_is_said_to_be_not_set() {
-      Sessions forum =
-          Sessions.of("forum")
-              .by(People.MANAGER)
+    void that_is_not_set_is_reported_as_not_set() {
+      MeetingScenario forum =
+          MeetingScenario.of("forum")
+              .by(PeopleFixtures.MANAGER)
               .records(called("m1", "Wed 11 Mar 2026 14:00"))
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .records(listed("baby"))
               .on("Wed 11 Mar 2026 14:00")
-              .with(People.DIRECTOR);
+              .with(PeopleFixtures.DIRECTOR);
 
       assertEquals(NOT_SET, forum.item("baby").quorum().state());
       assertEquals("Quorum is not set by this framework.", forum.item("baby").quorum().says());
@@ -107,17 +110,18 @@ class MeetingTest {
     }
 
     @Test
-    void is_never_there_with_nobody_in_the_room() {
-      Sessions forum =
-          Sessions.of("forum")
-              .by(People.MANAGER)
+    void is_never_met_with_no_attendees() {
+      MeetingScenario forum =
+          MeetingScenario.of("forum")
+              .by(PeopleFixtures.MANAGER)
               .records(called("m1", "Wed 11 Mar 2026 14:00"))
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .records(listed("baby"))
               .on("Wed 11 Mar 2026 14:00");
-      Sessions onlyAGuest = forum.by(People.MANAGER).records(arrives(People.OFFICER, INVITEE));
+      MeetingScenario onlyAGuest =
+          forum.by(PeopleFixtures.MANAGER).records(arrives(PeopleFixtures.OFFICER, INVITEE));
 
-      for (Sessions nobody : List.of(forum, onlyAGuest)) {
+      for (MeetingScenario nobody : List.of(forum, onlyAGuest)) {
         assertEquals(NOT_QUORATE, nobody.item("baby").quorum().state());
         assertEquals(
             "Nobody with a seat is recorded as being there. Quorum is not set by this framework.",
@@ -132,23 +136,23 @@ class MeetingTest {
     @Test
     void is_not_called_for_a_day_before_there_was_such_a_body() {
       List<Reason> refused =
-          empty.by(People.MANAGER).isRefused(called("m9", "Mon 6 Mar 1950 14:00"));
+          empty.by(PeopleFixtures.MANAGER).isRefused(called("m9", "Mon 6 Mar 1950 14:00"));
 
       assertEquals(
           List.of(
               "On 6 March 1950 no framework of this partnership with such a body was in force."),
-          Story.says(refused));
+          CaseScenario.messages(refused));
       assertEquals(Optional.of("startsAt"), refused.get(0).field());
     }
   }
 
   @Nested
   class A_deputy {
-    private final Sessions withDeputy =
+    private final MeetingScenario withDeputy =
         empty
-            .with(People.DIRECTOR, People.NURSE)
-            .by(People.MANAGER)
-            .records(arrives(People.SERGEANT, DEPUTY));
+            .with(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE)
+            .by(PeopleFixtures.MANAGER)
+            .records(arrives(PeopleFixtures.SERGEANT, DEPUTY));
 
     @Test
     void counts_for_the_seat() {
@@ -157,29 +161,34 @@ class MeetingTest {
 
     @Test
     void and_the_member_count_once() {
-      Sessions both = withDeputy.with(People.INSPECTOR);
+      MeetingScenario both = withDeputy.with(PeopleFixtures.INSPECTOR);
 
       assertEquals(QUORATE, both.item("school").quorum().state());
       assertEquals(1, both.item("school").quorum().notCounted().size());
     }
 
     @Test
-    void comes_in_as_a_deputy_and_not_as_the_member() {
+    void attends_as_a_deputy_and_not_as_the_member() {
       assertEquals(
           List.of(
               "This person has a seat here, but not as a member. This person may take: the seat of"
                   + " police as a deputy."),
-          Story.says(empty.by(People.MANAGER).isRefused(arrives(People.SERGEANT, MEMBER))));
+          CaseScenario.messages(
+              empty
+                  .by(PeopleFixtures.MANAGER)
+                  .isRefused(arrives(PeopleFixtures.SERGEANT, MEMBER))));
     }
   }
 
   @Nested
   class Never_counts {
-    private final Sessions two = empty.with(People.DIRECTOR, People.INSPECTOR);
+    private final MeetingScenario two =
+        empty.with(PeopleFixtures.DIRECTOR, PeopleFixtures.INSPECTOR);
 
     @Test
-    void somebody_invited_whatever_post_they_hold() {
-      Sessions invited = two.by(People.MANAGER).records(arrives(People.NURSE, INVITEE));
+    void a_guest_whatever_post_they_hold() {
+      MeetingScenario invited =
+          two.by(PeopleFixtures.MANAGER).records(arrives(PeopleFixtures.NURSE, INVITEE));
 
       assertEquals(NOT_QUORATE, invited.item("school").quorum().state());
       assertEquals(3, invited.present().size());
@@ -187,23 +196,31 @@ class MeetingTest {
 
     @Test
     void the_scrutineer() {
-      Sessions watched = full.by(People.MANAGER).records(arrives(People.SCRUTINEER, IN_ATTENDANCE));
+      MeetingScenario watched =
+          full.by(PeopleFixtures.MANAGER)
+              .records(arrives(PeopleFixtures.SCRUTINEER, IN_ATTENDANCE));
 
       assertEquals(
           List.of("Independent Scrutineer (Northshire Council) is in attendance, not a member."),
-          watched.item("school").quorum().notCounted().stream().map(n -> n.says()).toList());
-      assertEquals(1, two.by(People.MANAGER).isRefused(arrives(People.SCRUTINEER, MEMBER)).size());
+          watched.item("school").quorum().notCounted().stream().map(n -> n.message()).toList());
+      assertEquals(
+          1,
+          two.by(PeopleFixtures.MANAGER)
+              .isRefused(arrives(PeopleFixtures.SCRUTINEER, MEMBER))
+              .size());
     }
 
     @Test
-    void somebody_from_another_agency_in_the_seat_of_one_that_is_missing() {
-      assertEquals(1, two.by(People.MANAGER).isRefused(arrives(People.CLERK, MEMBER)).size());
+    void a_person_from_another_agency_in_the_seat_of_an_absent_one() {
+      assertEquals(
+          1,
+          two.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.CLERK, MEMBER)).size());
     }
   }
 
   @Nested
-  class A_seat_that_is_there_only_in_some_cases {
-    private final Sessions withHead = full.with(People.HEAD);
+  class A_conditional_seat {
+    private final MeetingScenario withHead = full.with(PeopleFixtures.HEAD);
 
     @Test
     void is_taken_for_those_items_and_not_for_the_others() {
@@ -211,7 +228,7 @@ class MeetingTest {
       assertEquals(3, seated("baby", withHead));
     }
 
-    private long seated(String item, Sessions sessions) {
+    private long seated(String item, MeetingScenario sessions) {
       return sessions.item(item).sitting().present().stream()
           .filter(a -> a.seat().isPresent())
           .count();
@@ -219,16 +236,16 @@ class MeetingTest {
 
     @Test
     void is_shown_as_a_seat_for_the_meeting_as_a_whole() {
-      assertEquals(MEMBER, withHead.stands().present().get(3).as());
+      assertEquals(MEMBER, withHead.status().present().get(3).as());
     }
 
     @Test
     void is_not_taken_when_no_case_on_the_agenda_has_it() {
-      Sessions baby =
-          Sessions.of("panel")
-              .by(People.MANAGER)
+      MeetingScenario baby =
+          MeetingScenario.of("panel")
+              .by(PeopleFixtures.MANAGER)
               .records(called("m1", "Wed 11 Mar 2026 14:00"))
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .records(listed("baby"))
               .on("Wed 11 Mar 2026 14:00");
 
@@ -237,18 +254,20 @@ class MeetingTest {
               "This person holds no seat on the Review Panel for this case: the Northshire Schools"
                   + " seat for the Head of Safeguarding in Schools is not part of this case, since"
                   + " it is not so that the child was of school age."),
-          Story.says(baby.by(People.MANAGER).isRefused(arrives(People.HEAD, MEMBER))));
+          CaseScenario.messages(
+              baby.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.HEAD, MEMBER))));
     }
 
     @Test
     void is_not_taken_before_a_case_is_on_the_agenda() {
-      Sessions bare =
-          Sessions.of("panel")
-              .by(People.MANAGER)
+      MeetingScenario bare =
+          MeetingScenario.of("panel")
+              .by(PeopleFixtures.MANAGER)
               .records(called("m1", "Wed 11 Mar 2026 14:00"))
               .on("Wed 11 Mar 2026 14:00");
 
-      List<Reason> refused = bare.by(People.MANAGER).isRefused(arrives(People.HEAD, MEMBER));
+      List<Reason> refused =
+          bare.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.HEAD, MEMBER));
       assertTrue(
           refused.get(0).remedy().orElse("").startsWith("Put the case on the agenda first."));
     }
@@ -257,7 +276,7 @@ class MeetingTest {
   @Nested
   class The_chair {
     @Test
-    void turns_on_the_case_of_each_item() {
+    void depends_on_the_case_of_each_item() {
       assertEquals(
           "The chair for this case is the Director of Children's Services.",
           full.item("school").chair());
@@ -268,38 +287,42 @@ class MeetingTest {
   }
 
   @Nested
-  class Somebody_without_a_seat {
+  class A_person_without_a_seat {
     @Test
     void is_refused_as_a_member() {
-      List<Reason> refused = empty.by(People.MANAGER).isRefused(arrives(People.OFFICER, MEMBER));
+      List<Reason> refused =
+          empty.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.OFFICER, MEMBER));
 
       assertEquals(
           List.of(
               "This person holds no seat on the Review Panel for this case: the Northshire Police"
                   + " seat is for the Detective Chief Inspector."),
-          Story.says(refused));
+          CaseScenario.messages(refused));
       assertEquals(Reason.Kind.RULE, refused.get(0).kind());
       assertEquals(Optional.of("person"), refused.get(0).field());
     }
 
     @Test
     void who_sat_as_one_all_the_same_is_recorded_as_a_breach_and_does_not_count() {
-      Sessions reported =
+      MeetingScenario reported =
           empty
-              .with(People.DIRECTOR, People.NURSE)
-              .by(People.MANAGER)
-              .reports(on("Wed 11 Mar 2026"), arrives(People.OFFICER, MEMBER));
+              .with(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE)
+              .by(PeopleFixtures.MANAGER)
+              .reports(on("Wed 11 Mar 2026"), arrives(PeopleFixtures.OFFICER, MEMBER));
 
       assertFalse(reported.last().effective());
-      assertEquals(Mark.Kind.BREACH, reported.last().verdict().marks().get(0).kind());
+      assertEquals(EntryFlag.Kind.BREACH, reported.last().verdict().marks().get(0).kind());
       assertEquals(NOT_QUORATE, reported.item("school").quorum().state());
     }
 
     @Test
-    void may_come_in_as_a_guest() {
+    void may_attend_as_a_guest() {
       assertEquals(
-          List.of(People.OFFICER),
-          empty.by(People.MANAGER).records(arrives(People.OFFICER, INVITEE)).present());
+          List.of(PeopleFixtures.OFFICER),
+          empty
+              .by(PeopleFixtures.MANAGER)
+              .records(arrives(PeopleFixtures.OFFICER, INVITEE))
+              .present());
     }
   }
 
@@ -309,60 +332,64 @@ class MeetingTest {
     void is_recorded_once() {
       assertEquals(
           List.of("That person is already recorded as present."),
-          Story.says(full.by(People.MANAGER).isRefused(arrives(People.NURSE, MEMBER))));
+          CaseScenario.messages(
+              full.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER))));
       assertEquals(
           List.of("That person is not recorded as present at that time."),
-          Story.says(empty.by(People.MANAGER).isRefused(leaves(People.NURSE))));
+          CaseScenario.messages(
+              empty.by(PeopleFixtures.MANAGER).isRefused(leaves(PeopleFixtures.NURSE))));
     }
 
     @Test
     void counts_by_when_it_happened_and_not_by_when_it_was_typed_up() {
-      Sessions later = full.on("Wed 11 Mar 2026 16:00");
-      Sessions typedUp =
-          later.by(People.MANAGER).reports(at("Wed 11 Mar 2026 15:00"), leaves(People.NURSE));
+      MeetingScenario later = full.on("Wed 11 Mar 2026 16:00");
+      MeetingScenario typedUp =
+          later
+              .by(PeopleFixtures.MANAGER)
+              .reports(at("Wed 11 Mar 2026 15:00"), leaves(PeopleFixtures.NURSE));
 
       assertEquals(
           QUORATE,
-          typedUp.stoodAt("Wed 11 Mar 2026 14:59").item("school").orElseThrow().quorum().state());
+          typedUp.statusAt("Wed 11 Mar 2026 14:59").item("school").orElseThrow().quorum().state());
       assertEquals(
           NOT_QUORATE,
-          typedUp.stoodAt("Wed 11 Mar 2026 15:00").item("school").orElseThrow().quorum().state());
+          typedUp.statusAt("Wed 11 Mar 2026 15:00").item("school").orElseThrow().quorum().state());
     }
 
     @Test
     void is_put_in_the_order_in_which_it_happened() {
-      Sessions next = empty.on("Thu 12 Mar 2026 9:00");
-      Sessions typedUp =
-          next.by(People.MANAGER)
-              .reports(at("Wed 11 Mar 2026 15:30"), arrives(People.NURSE, MEMBER))
-              .by(People.MANAGER)
-              .reports(at("Wed 11 Mar 2026 14:00"), arrives(People.NURSE, MEMBER))
-              .by(People.MANAGER)
-              .reports(at("Wed 11 Mar 2026 15:00"), leaves(People.NURSE));
+      MeetingScenario next = empty.on("Thu 12 Mar 2026 9:00");
+      MeetingScenario typedUp =
+          next.by(PeopleFixtures.MANAGER)
+              .reports(at("Wed 11 Mar 2026 15:30"), arrives(PeopleFixtures.NURSE, MEMBER))
+              .by(PeopleFixtures.MANAGER)
+              .reports(at("Wed 11 Mar 2026 14:00"), arrives(PeopleFixtures.NURSE, MEMBER))
+              .by(PeopleFixtures.MANAGER)
+              .reports(at("Wed 11 Mar 2026 15:00"), leaves(PeopleFixtures.NURSE));
 
-      assertEquals(1, typedUp.stoodAt("Wed 11 Mar 2026 14:30").present().size());
-      assertEquals(0, typedUp.stoodAt("Wed 11 Mar 2026 15:15").present().size());
-      assertEquals(1, typedUp.stoodAt("Wed 11 Mar 2026 16:00").present().size());
+      assertEquals(1, typedUp.statusAt("Wed 11 Mar 2026 14:30").present().size());
+      assertEquals(0, typedUp.statusAt("Wed 11 Mar 2026 15:15").present().size());
+      assertEquals(1, typedUp.statusAt("Wed 11 Mar 2026 16:00").present().size());
     }
 
     @Test
-    void is_not_reported_from_before_somebody_came() {
+    void cannot_report_a_departure_before_the_arrival() {
       assertEquals(
           1,
           full.on("Wed 11 Mar 2026 16:00")
-              .by(People.MANAGER)
-              .isRefusedToReport(at("Wed 11 Mar 2026 13:00"), leaves(People.NURSE))
+              .by(PeopleFixtures.MANAGER)
+              .isRefusedToReport(at("Wed 11 Mar 2026 13:00"), leaves(PeopleFixtures.NURSE))
               .size());
     }
 
     @Test
-    void known_to_the_day_only_goes_by_the_order_of_the_record() {
-      Sessions next = empty.on("Thu 12 Mar 2026 9:00");
-      Sessions typedUp =
-          next.by(People.MANAGER)
-              .reports(on("Wed 11 Mar 2026"), arrives(People.NURSE, MEMBER))
-              .by(People.MANAGER)
-              .reports(on("Wed 11 Mar 2026"), leaves(People.NURSE));
+    void without_a_time_of_day_uses_journal_order() {
+      MeetingScenario next = empty.on("Thu 12 Mar 2026 9:00");
+      MeetingScenario typedUp =
+          next.by(PeopleFixtures.MANAGER)
+              .reports(on("Wed 11 Mar 2026"), arrives(PeopleFixtures.NURSE, MEMBER))
+              .by(PeopleFixtures.MANAGER)
+              .reports(on("Wed 11 Mar 2026"), leaves(PeopleFixtures.NURSE));
 
       assertEquals(List.of(), typedUp.present());
     }
@@ -370,13 +397,13 @@ class MeetingTest {
     @Test
     void that_was_wrong_is_withdrawn() {
       long place = full.last().place();
-      Happening withdrawn = new Happening.Corrected(place, "withdrawn", Map.of());
-      Sessions corrected = full.by(People.MANAGER).records(withdrawn);
+      JournalEvent withdrawn = new JournalEvent.Corrected(place, "withdrawn", Map.of());
+      MeetingScenario corrected = full.by(PeopleFixtures.MANAGER).records(withdrawn);
 
       assertEquals(NOT_QUORATE, corrected.item("school").quorum().state());
       assertEquals(
           List.of("That entry has been withdrawn already."),
-          Story.says(corrected.by(People.MANAGER).isRefused(withdrawn)));
+          CaseScenario.messages(corrected.by(PeopleFixtures.MANAGER).isRefused(withdrawn)));
     }
 
     @Test
@@ -385,9 +412,9 @@ class MeetingTest {
           List.of(
               "In a body's journal only an arrival, or who took the chair, can be corrected, by"
                   + " withdrawing it."),
-          Story.says(
-              full.by(People.MANAGER)
-                  .isRefused(new Happening.Corrected(1, "withdrawn", Map.of()))));
+          CaseScenario.messages(
+              full.by(PeopleFixtures.MANAGER)
+                  .isRefused(new JournalEvent.Corrected(1, "withdrawn", Map.of()))));
     }
   }
 
@@ -397,16 +424,16 @@ class MeetingTest {
     void names_an_item_once() {
       assertEquals(
           List.of("This is already on the agenda of the meeting."),
-          Story.says(empty.by(People.MANAGER).isRefused(listed("baby"))));
+          CaseScenario.messages(empty.by(PeopleFixtures.MANAGER).isRefused(listed("baby"))));
     }
 
     @Test
     void takes_an_item_again_once_it_was_concluded() {
-      Sessions concluded =
-          full.by(People.MANAGER)
-              .records(new Happening.ItemConcluded("m1", "baby", "review"))
-              .by(People.MANAGER)
-              .records(new Happening.ItemListed("m1", "baby-2", "baby", "r1", "what-next"));
+      MeetingScenario concluded =
+          full.by(PeopleFixtures.MANAGER)
+              .records(new JournalEvent.ItemConcluded("m1", "baby", "review"))
+              .by(PeopleFixtures.MANAGER)
+              .records(new JournalEvent.ItemListed("m1", "baby-2", "baby", "r1", "what-next"));
 
       assertEquals(Optional.of("review"), concluded.item("baby").concluded());
       assertEquals(Optional.empty(), concluded.item("baby-2").concluded());
@@ -416,17 +443,21 @@ class MeetingTest {
     void is_of_a_meeting_that_was_called() {
       assertEquals(
           List.of("This body has no such meeting."),
-          Story.says(Sessions.of("panel").by(People.MANAGER).isRefused(listed("baby"))));
+          CaseScenario.messages(
+              MeetingScenario.of("panel").by(PeopleFixtures.MANAGER).isRefused(listed("baby"))));
       assertEquals(
           List.of("That meeting has already been called."),
-          Story.says(empty.by(People.MANAGER).isRefused(called("m1", "Thu 12 Mar 2026 14:00"))));
+          CaseScenario.messages(
+              empty.by(PeopleFixtures.MANAGER).isRefused(called("m1", "Thu 12 Mar 2026 14:00"))));
     }
 
     @Test
-    void holds_what_an_interest_is_declared_in() {
+    void must_contain_the_item_an_interest_is_declared_in() {
       assertEquals(
           List.of("That is not on the agenda of this meeting."),
-          Story.says(full.by(People.NURSE).isRefused(standsAside("budget", People.NURSE))));
+          CaseScenario.messages(
+              full.by(PeopleFixtures.NURSE)
+                  .isRefused(standsAside("budget", PeopleFixtures.NURSE))));
     }
 
     @Test
@@ -434,8 +465,8 @@ class MeetingTest {
       assertEquals(
           at("Fri 20 Mar 2026 14:00"),
           Engine.assess(
-                  Sessions.of("panel")
-                      .by(People.MANAGER)
+                  MeetingScenario.of("panel")
+                      .by(PeopleFixtures.MANAGER)
                       .records(called("m9", "Fri 20 Mar 2026 14:00"))
                       .bodyFile(),
                   "m9",
@@ -446,25 +477,36 @@ class MeetingTest {
   }
 
   @Nested
-  class Is_kept {
+  class Is_recorded {
     @Test
     void by_the_business_unit_or_its_members() {
       assertEquals(
           List.of("Meetings of the Review Panel are kept by the business unit or by its members."),
-          Story.says(empty.by(People.OFFICER).isRefused(arrives(People.NURSE, MEMBER))));
+          CaseScenario.messages(
+              empty.by(PeopleFixtures.OFFICER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER))));
       assertEquals(
-          1, empty.by(People.NURSE).records(arrives(People.NURSE, MEMBER)).present().size());
+          1,
+          empty
+              .by(PeopleFixtures.NURSE)
+              .records(arrives(PeopleFixtures.NURSE, MEMBER))
+              .present()
+              .size());
       assertEquals(
-          1, empty.by(People.SERGEANT).records(arrives(People.NURSE, MEMBER)).present().size());
+          1,
+          empty
+              .by(PeopleFixtures.SERGEANT)
+              .records(arrives(PeopleFixtures.NURSE, MEMBER))
+              .present()
+              .size());
     }
 
     @Test
     void by_a_body_that_the_framework_knows() {
       assertEquals(
           List.of("This partnership's framework has no such body."),
-          Story.says(
-              Sessions.of("committee")
-                  .by(People.MANAGER)
+          CaseScenario.messages(
+              MeetingScenario.of("committee")
+                  .by(PeopleFixtures.MANAGER)
                   .isRefused(called("m1", "Wed 11 Mar 2026 14:00"))));
     }
 
@@ -472,25 +514,28 @@ class MeetingTest {
     void without_what_belongs_to_a_case() {
       assertEquals(
           List.of("That is written in the journal of a case, not of a body."),
-          Story.says(empty.by(People.MANAGER).isRefused(Story.fact("died", new Value.NotKnown()))));
+          CaseScenario.messages(
+              empty
+                  .by(PeopleFixtures.MANAGER)
+                  .isRefused(CaseScenario.fact("died", new Value.NotKnown()))));
     }
 
     @Test
     void with_seats_and_agencies_that_are_known() {
-      Happening nowhere =
-          new Happening.Arrived(
+      JournalEvent nowhere =
+          new JournalEvent.Arrived(
               "m1",
-              People.NURSE,
+              PeopleFixtures.NURSE,
               Optional.of("fire"),
               Optional.of("for-ibc"),
               AttendanceClass.MEMBER,
-              Mode.IN_ROOM);
+              MeetingMode.IN_ROOM);
 
       assertEquals(
           List.of(
               "This framework has no agency called “fire”.",
               "This framework has no seat called “for-ibc”. Did you mean “for-icb”?"),
-          Story.says(empty.by(People.MANAGER).isRefused(nowhere)));
+          CaseScenario.messages(empty.by(PeopleFixtures.MANAGER).isRefused(nowhere)));
     }
 
     @Test
@@ -498,14 +543,14 @@ class MeetingTest {
       assertEquals(
           1,
           empty
-              .by(People.MANAGER)
-              .isRefusedToReport(at("Wed 11 Mar 2026 15:00"), arrives(People.NURSE, MEMBER))
+              .by(PeopleFixtures.MANAGER)
+              .isRefusedToReport(at("Wed 11 Mar 2026 15:00"), arrives(PeopleFixtures.NURSE, MEMBER))
               .size());
     }
   }
 
   @Test
-  void what_a_decision_rests_on_is_copied_with_its_place_and_the_people_by_their_posts() {
+  void the_sitting_behind_a_decision_is_copied_with_its_sequence_number_and_attendees_by_post() {
     var sitting = full.item("school").sitting();
 
     assertEquals("panel", sitting.body());

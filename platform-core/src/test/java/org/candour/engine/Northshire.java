@@ -1,10 +1,10 @@
 package org.candour.engine;
 
-import static org.candour.engine.Dates.day;
-import static org.candour.engine.Rules.field;
-import static org.candour.engine.Rules.personal;
-import static org.candour.engine.Rules.rule;
-import static org.candour.engine.Rules.yes;
+import static org.candour.engine.RuleFixtures.field;
+import static org.candour.engine.RuleFixtures.personal;
+import static org.candour.engine.RuleFixtures.rule;
+import static org.candour.engine.RuleFixtures.yes;
+import static org.candour.engine.TestDates.day;
 
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
@@ -26,20 +26,20 @@ import org.candour.form.Field;
 import org.candour.form.FieldKind;
 import org.candour.framework.Constitution;
 import org.candour.framework.Framework;
-import org.candour.framework.History;
-import org.candour.pathway.Access;
-import org.candour.pathway.Guard;
-import org.candour.pathway.Ladder;
+import org.candour.framework.FrameworkHistory;
+import org.candour.pathway.CaseAccessRules;
+import org.candour.pathway.EscalationPath;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
-import org.candour.pathway.Retention;
+import org.candour.pathway.RecurringDuty;
+import org.candour.pathway.RetentionRules;
 import org.candour.pathway.ReviewType;
-import org.candour.pathway.StandingDuty;
 import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard;
 import org.candour.quorum.EachOf;
-import org.candour.quorum.Party;
 import org.candour.quorum.QuorumNotSet;
-import org.candour.quorum.Remote;
+import org.candour.quorum.QuorumParty;
+import org.candour.quorum.RemoteAttendanceRule;
 import org.candour.quorum.vote.Electorate;
 import org.candour.quorum.vote.Majority;
 import org.candour.quorum.vote.Unanimity;
@@ -48,7 +48,7 @@ import org.candour.rule.Citation;
 import org.candour.rule.Enforcement;
 import org.candour.rule.Rule;
 import org.candour.tenancy.PartnershipId;
-import org.candour.time.Counting;
+import org.candour.time.CountingConvention;
 
 /**
  * A fictional partnership for engine tests. Its Review Panel needs the council, the police and
@@ -56,17 +56,17 @@ import org.candour.time.Counting;
  * votes, as does its Board, which also has a quorum and a chair.
  */
 public final class Northshire {
-  static final Access DECLARES =
-      new Access(
+  static final CaseAccessRules DECLARES =
+      new CaseAccessRules(
           List.of(),
           Optional.empty(),
           Optional.empty(),
           Map.of(
               "no-conflict",
-              new Access.Declaration(
+              new CaseAccessRules.Declaration(
                   "no-conflict",
                   "I have no conflict of interest",
-                  Rules.rule("NS-M-03", "Everybody declares their conflicts of interest."),
+                  RuleFixtures.rule("NS-M-03", "Everybody declares their conflicts of interest."),
                   false)));
 
   static final Rule QUORUM = rule("NS-C-01", "The panel needs the council, the police and health.");
@@ -80,43 +80,44 @@ public final class Northshire {
   private static final Criterion SCHOOL_AGE = yes("school-age", "the child was of school age");
   static final Criterion DIED = yes("died", "the child died");
 
-  public static final Framework FIRST = version(1, day("Thu 1 Jan 2026"), Pathway.rapidReview(10));
+  public static final Framework FIRST =
+      version(1, day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10));
 
   /** From June, agencies have 8 days instead of 10. */
-  static final Framework SECOND = version(2, day("Mon 1 Jun 2026"), Pathway.rapidReview(8));
+  static final Framework SECOND = version(2, day("Mon 1 Jun 2026"), PathwayFixtures.rapidReview(8));
 
-  static final History FRAMEWORKS = new History(List.of(FIRST, SECOND));
+  static final FrameworkHistory FRAMEWORKS = new FrameworkHistory(List.of(FIRST, SECOND));
 
   private Northshire() {}
 
   /** The first version, with agency returns needing a manager's approval. */
-  public static Framework agreeingFirst() {
-    ReviewType plain = Pathway.rapidReview(10);
+  public static Framework withReturnApproval() {
+    ReviewType plain = PathwayFixtures.rapidReview(10);
     List<Step> steps =
         plain.steps().stream()
-            .map(step -> step.id().equals("returns") ? Duty.agreedFirst(step) : step)
+            .map(step -> step.id().equals("returns") ? DutyBuilder.withManagerApproval(step) : step)
             .toList();
-    return version(1, day("Thu 1 Jan 2026"), Pathway.with(plain, steps));
+    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
   }
 
   /** The first version, with a review step that notifies these recipients. */
-  public static Framework telling(String by, Owner... whom) {
-    ReviewType plain = Pathway.rapidReview(10);
+  public static Framework notifying(String by, Owner... whom) {
+    ReviewType plain = PathwayFixtures.rapidReview(10);
     List<Step> steps =
         plain.steps().stream()
-            .map(step -> step.id().equals(by) ? Duty.telling(step, whom) : step)
+            .map(step -> step.id().equals(by) ? DutyBuilder.notifying(step, whom) : step)
             .toList();
-    return version(1, day("Thu 1 Jan 2026"), Pathway.with(plain, steps));
+    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
   }
 
   /** A variant in which the panel's chair rule has this enforcement level. */
-  static Framework chairing(Enforcement level) {
-    return version(1, day("Thu 1 Jan 2026"), Pathway.rapidReview(10), CHAIR.at(level));
+  static Framework withChairEnforcement(Enforcement level) {
+    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10), CHAIR.at(level));
   }
 
   /** A variant in which the panel's disagreements follow this escalation path. */
-  static Framework climbing(Ladder ladder) {
-    return version(1, day("Thu 1 Jan 2026"), Pathway.rapidReview(10), CHAIR, ladder);
+  static Framework withEscalationPath(EscalationPath ladder) {
+    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10), CHAIR, ladder);
   }
 
   public static Framework version(int number, LocalDate from, ReviewType rapidReview) {
@@ -124,18 +125,18 @@ public final class Northshire {
   }
 
   private static Framework version(int number, LocalDate from, ReviewType rapidReview, Rule chair) {
-    return version(number, from, rapidReview, chair, ladder());
+    return version(number, from, rapidReview, chair, escalationPath());
   }
 
   private static Framework version(
-      int number, LocalDate from, ReviewType rapidReview, Rule chair, Ladder ladder) {
+      int number, LocalDate from, ReviewType rapidReview, Rule chair, EscalationPath ladder) {
     return new Framework(
         new PartnershipId("northshire"),
         "Northshire",
         number,
         from,
         "",
-        Counting.RECEIPT_IS_DAY_0,
+        CountingConvention.RECEIPT_IS_DAY_0,
         Optional.empty(),
         "england-and-wales",
         Map.of(),
@@ -143,14 +144,14 @@ public final class Northshire {
         byId(posts(), Post::id),
         byId(List.of(panel(chair), forum(), executive(), board()), c -> c.body().id()),
         byId(facts(), Field::id),
-        byId(List.of(rapidReview, Pathway.forumReview()), ReviewType::id),
+        byId(List.of(rapidReview, PathwayFixtures.forumReview()), ReviewType::id),
         Map.of("up", ladder),
         Map.of());
   }
 
   /** A version with the bank holidays of another region. */
   public static Framework inRegion(String region, int version, LocalDate from) {
-    Framework plain = version(version, from, Pathway.rapidReview(10));
+    Framework plain = version(version, from, PathwayFixtures.rapidReview(10));
     return new Framework(
         plain.partnership(),
         plain.name(),
@@ -171,25 +172,26 @@ public final class Northshire {
   }
 
   /** Copies the framework with these case-level duties. */
-  static Framework owing(Framework its, Step... duties) {
-    return with(its, Map.of(), Optional.of(ReviewType.ofCase(List.of(duties))));
+  static Framework withCaseDuties(Framework framework, Step... duties) {
+    return with(framework, Map.of(), Optional.of(ReviewType.ofCase(List.of(duties))));
   }
 
   /** Copies the framework with these recurring duties, which belong to no review. */
-  public static Framework keeping(Framework its, StandingDuty... duties) {
-    return with(its, byId(List.of(duties), StandingDuty::id), Optional.empty());
+  public static Framework withRecurringDuties(Framework framework, RecurringDuty... duties) {
+    return with(framework, byId(List.of(duties), RecurringDuty::id), Optional.empty());
   }
 
   /**
    * The first version with an extra two-step review, whose second step depends on personal data.
    */
-  public static Framework retaining(Retention retention) {
-    Framework its = FIRST;
-    Map<String, Field> facts = new LinkedHashMap<>(its.facts());
+  public static Framework retaining(RetentionRules retention) {
+    Framework framework = FIRST;
+    Map<String, Field> facts = new LinkedHashMap<>(framework.facts());
     facts.put("adopted", personal("adopted", "The child was adopted", FieldKind.YES_NO));
-    Guard adopted = new Guard(Optional.of(yes("adopted", "the child was adopted")), List.of());
-    ReviewType rapid = its.reviews().get("rapid");
-    Map<String, ReviewType> reviews = new LinkedHashMap<>(its.reviews());
+    StepGuard adopted =
+        new StepGuard(Optional.of(yes("adopted", "the child was adopted")), List.of());
+    ReviewType rapid = framework.reviews().get("rapid");
+    Map<String, ReviewType> reviews = new LinkedHashMap<>(framework.reviews());
     reviews.put(
         "brief",
         new ReviewType(
@@ -201,66 +203,69 @@ public final class Northshire {
             List.of(),
             rapid.referral(),
             List.of(
-                Pathway.duty("look", "Look at it", "NS-K-21", Pathway.MANAGER, Guard.none()).step(),
-                Pathway.duty("court", "Tell the court", "NS-K-22", Pathway.MANAGER, adopted)
+                PathwayFixtures.duty(
+                        "look", "Look at it", "NS-K-21", PathwayFixtures.MANAGER, StepGuard.none())
+                    .step(),
+                PathwayFixtures.duty(
+                        "court", "Tell the court", "NS-K-22", PathwayFixtures.MANAGER, adopted)
                     .step())));
     return new Framework(
-        its.partnership(),
-        its.name(),
-        its.version(),
-        its.inForceFrom(),
-        its.changes(),
-        its.counting(),
-        its.assumedCounting(),
-        its.bankHolidays(),
-        its.words(),
-        its.agencies(),
-        its.posts(),
-        its.bodies(),
+        framework.partnership(),
+        framework.name(),
+        framework.version(),
+        framework.inForceFrom(),
+        framework.changes(),
+        framework.counting(),
+        framework.assumedCounting(),
+        framework.bankHolidays(),
+        framework.words(),
+        framework.agencies(),
+        framework.posts(),
+        framework.bodies(),
         facts,
         reviews,
-        its.ladders(),
-        its.rules(),
-        its.appointmentAsks(),
-        its.duties(),
-        its.occasions(),
-        its.papers(),
-        its.tags(),
-        its.beside(),
-        its.ofCase(),
-        its.access(),
-        its.approving(),
-        its.reminders(),
+        framework.ladders(),
+        framework.rules(),
+        framework.appointmentAsks(),
+        framework.duties(),
+        framework.occasions(),
+        framework.papers(),
+        framework.tags(),
+        framework.beside(),
+        framework.ofCase(),
+        framework.access(),
+        framework.approving(),
+        framework.reminders(),
         retention);
   }
 
   private static Framework with(
-      Framework its, Map<String, StandingDuty> duties, Optional<ReviewType> ofCase) {
+      Framework framework, Map<String, RecurringDuty> duties, Optional<ReviewType> ofCase) {
     return new Framework(
-        its.partnership(),
-        its.name(),
-        its.version(),
-        its.inForceFrom(),
-        its.changes(),
-        its.counting(),
-        its.assumedCounting(),
-        its.bankHolidays(),
-        its.words(),
-        its.agencies(),
-        its.posts(),
-        its.bodies(),
-        its.facts(),
-        its.reviews(),
-        its.ladders(),
-        its.rules(),
-        its.appointmentAsks(),
+        framework.partnership(),
+        framework.name(),
+        framework.version(),
+        framework.inForceFrom(),
+        framework.changes(),
+        framework.counting(),
+        framework.assumedCounting(),
+        framework.bankHolidays(),
+        framework.words(),
+        framework.agencies(),
+        framework.posts(),
+        framework.bodies(),
+        framework.facts(),
+        framework.reviews(),
+        framework.ladders(),
+        framework.rules(),
+        framework.appointmentAsks(),
         duties,
-        its.occasions(),
-        its.papers(),
-        its.tags(),
-        its.beside(),
+        framework.occasions(),
+        framework.papers(),
+        framework.tags(),
+        framework.beside(),
         ofCase,
-        its.access());
+        framework.access());
   }
 
   /** The first version, in which members declare that they have no conflict of interest. */
@@ -269,15 +274,16 @@ public final class Northshire {
   }
 
   /** The first version with these access rules and papers. */
-  public static Framework having(Access access, Map<String, Paper> papers) {
-    Framework plain = version(1, Dates.day("Thu 1 Jan 2026"), Pathway.rapidReview(10));
+  public static Framework having(CaseAccessRules access, Map<String, Paper> papers) {
+    Framework plain = version(1, TestDates.day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10));
     return having(plain, plain.posts(), plain.bodies(), access, papers);
   }
 
   /** A version in which this post alone is the business unit. */
   public static Framework runBy(String post, int version, String from) {
     return tagged(
-        version(version, Dates.day(from), Pathway.rapidReview(10)), Map.of(post, "business-unit"));
+        version(version, TestDates.day(from), PathwayFixtures.rapidReview(10)),
+        Map.of(post, "business-unit"));
   }
 
   /** Copies the framework so that these posts have one tag each and the others have none. */
@@ -285,12 +291,12 @@ public final class Northshire {
     List<Post> posts =
         plain.posts().values().stream()
             .map(
-                p ->
+                post ->
                     new Post(
-                        p.id(),
-                        p.name(),
-                        p.agency(),
-                        Optional.ofNullable(tags.get(p.id())).map(Set::of).orElse(Set.of())))
+                        post.id(),
+                        post.name(),
+                        post.agency(),
+                        Optional.ofNullable(tags.get(post.id())).map(Set::of).orElse(Set.of())))
             .toList();
     return having(plain, byId(posts, Post::id), plain.bodies(), plain.access(), plain.papers());
   }
@@ -298,19 +304,19 @@ public final class Northshire {
   /** Copies the framework so that the executive has only this agency's seat. */
   public static Framework executiveOf(Framework plain, String agency) {
     Map<String, Constitution> bodies = new LinkedHashMap<>(plain.bodies());
-    Constitution its = executive();
-    Body body = its.body();
+    Constitution constitution = executive();
+    Body body = constitution.body();
     List<Seat> left =
         body.seats().stream().filter(s -> s.agency().equals(Optional.of(agency))).toList();
     bodies.put(
         body.id(),
         new Constitution(
             body(body.id(), body.name(), left, body.chair()),
-            its.chairRule(),
-            its.quorum(),
-            its.quorumRule(),
-            its.voting(),
-            its.votingRule()));
+            constitution.chairRule(),
+            constitution.quorum(),
+            constitution.quorumRule(),
+            constitution.voting(),
+            constitution.votingRule()));
     return having(plain, plain.posts(), bodies, plain.access(), plain.papers());
   }
 
@@ -318,7 +324,7 @@ public final class Northshire {
       Framework f,
       Map<String, Post> posts,
       Map<String, Constitution> bodies,
-      Access access,
+      CaseAccessRules access,
       Map<String, Paper> papers) {
     return new Framework(
         f.partnership(),
@@ -349,7 +355,7 @@ public final class Northshire {
 
   private static <T> Map<String, T> byId(List<T> all, Function<T, String> id) {
     Map<String, T> map = new LinkedHashMap<>();
-    all.forEach(one -> map.put(id.apply(one), one));
+    all.forEach(item -> map.put(id.apply(item), item));
     return map;
   }
 
@@ -388,10 +394,10 @@ public final class Northshire {
     EachOf quorum =
         new EachOf(
             List.of(
-                Party.agency("council", "the council"),
-                Party.agency("police", "the police"),
-                Party.tagged("health", "health")),
-            Remote.COUNTS);
+                QuorumParty.agency("council", "the council"),
+                QuorumParty.agency("police", "the police"),
+                QuorumParty.tagged("health", "health")),
+            RemoteAttendanceRule.COUNTS);
     return new Constitution(
         body("panel", "Review Panel", seats, chair),
         Optional.of(chairRule),
@@ -436,8 +442,10 @@ public final class Northshire {
             seat("icb", "nurse", Optional.empty(), false));
     EachOf quorum =
         new EachOf(
-            List.of(Party.agency("council", "the council"), Party.agency("police", "the police")),
-            Remote.COUNTS);
+            List.of(
+                QuorumParty.agency("council", "the council"),
+                QuorumParty.agency("police", "the police")),
+            RemoteAttendanceRule.COUNTS);
     return new Constitution(
         body("board", "Board", seats, new ChairPost("chief")),
         Optional.of(BOARD_CHAIR),
@@ -475,19 +483,20 @@ public final class Northshire {
         field("aware", "When the council became aware", FieldKind.MOMENT),
         field("kind", "Kind of incident", FieldKind.CHOICE, "injury", "fire"),
         field("places", "Number of homes lived in", FieldKind.NUMBER),
-        personal("funeral", "Day of the funeral", FieldKind.DAY).lyingAhead(),
+        personal("funeral", "Day of the funeral", FieldKind.DAY).allowingFuture(),
         field("name", "Name of the child", FieldKind.TEXT));
   }
 
   /** The Chief Constable settles a disagreement if the child died; otherwise the executive does. */
-  private static Ladder ladder() {
-    return new Ladder(
+  private static EscalationPath escalationPath() {
+    return new EscalationPath(
         "up",
         "Where a disagreement goes",
         DISPUTE,
         List.of(
-            new Ladder.Rung(
+            new EscalationPath.EscalationLevel(
                 Optional.of(DIED), new Owner.HolderOf("commissioner", "the Chief Constable")),
-            new Ladder.Rung(Optional.empty(), new Owner.HolderOf("chief", "the Chief Executive"))));
+            new EscalationPath.EscalationLevel(
+                Optional.empty(), new Owner.HolderOf("chief", "the Chief Executive"))));
   }
 }

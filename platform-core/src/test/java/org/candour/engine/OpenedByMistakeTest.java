@@ -1,10 +1,10 @@
 package org.candour.engine;
 
-import static org.candour.engine.Dates.at;
-import static org.candour.engine.Dates.day;
-import static org.candour.engine.Dates.on;
-import static org.candour.engine.Story.fact;
-import static org.candour.engine.Story.yes;
+import static org.candour.engine.CaseScenario.fact;
+import static org.candour.engine.CaseScenario.yes;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.day;
+import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.criteria.Value;
 import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.Due;
 import org.candour.engine.progress.OpenedByMistake;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
 import org.candour.engine.scrutiny.SamplingFrame;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.CaseSetAside;
-import org.candour.journal.Mark;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.CaseSetAside;
 import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -31,15 +31,16 @@ class OpenedByMistakeTest {
   private static final SamplingFrame MARCH =
       new SamplingFrame(day("Sun 1 Mar 2026"), day("Tue 31 Mar 2026"), Optional.empty());
 
-  private final Story story = Story.referred().on("Tue 3 Mar 2026 9:00");
-  private final Story closed = story.by(People.MANAGER).does(mistake(Optional.of("NS-7")));
+  private final CaseScenario story = CaseScenario.referred().on("Tue 3 Mar 2026 9:00");
+  private final CaseScenario closed =
+      story.by(PeopleFixtures.MANAGER).does(mistake(Optional.of("NS-7")));
 
   private static CaseSetAside mistake(Optional<String> instead) {
     return new CaseSetAside(instead, Map.of("reason", new Value.Text("Sent twice.")));
   }
 
-  private static boolean isDrawnFrom(Story story) {
-    return MARCH.holds(story.caseFile(), People.SCRUTINEER, story.now().instant());
+  private static boolean isDrawnFrom(CaseScenario story) {
+    return MARCH.includes(story.caseFile(), PeopleFixtures.SCRUTINEER, story.now().instant());
   }
 
   @Nested
@@ -47,17 +48,17 @@ class OpenedByMistakeTest {
     @Test
     void and_owes_nothing_more() {
       Assessment now = closed.about("Wed 1 Apr 2026 9:00");
-      assertFalse(story.stands().open().isEmpty());
+      assertFalse(story.assessment().open().isEmpty());
       assertEquals(List.of(), now.open());
       assertEquals(List.of(), now.reviews().get(0).offers());
-      assertEquals(StepStanding.State.NOT_ASKED, closed.step("request").state());
+      assertEquals(StepStatus.State.NOT_ASKED, closed.step("request").state());
       assertEquals(
           Optional.of(new OpenedByMistake(4, at("Tue 3 Mar 2026 9:00"), Optional.of("NS-7"))),
           now.mistake());
     }
 
     @Test
-    void and_counts_in_no_figures_and_no_sample() {
+    void and_is_excluded_from_statistics_and_samples() {
       assertEquals(1, Engine.figures(story.caseFile(), story.now().instant()).size());
       assertTrue(isDrawnFrom(story));
       assertEquals(List.of(), Engine.figures(closed.caseFile(), closed.now().instant()));
@@ -66,17 +67,18 @@ class OpenedByMistakeTest {
 
     @Test
     void with_what_was_done_in_it_still_in_its_record() {
-      Story told = story.by(People.DIRECTOR).does(Story.notified(yes()));
-      Story after = told.by(People.MANAGER).does(mistake(Optional.empty()));
-      assertEquals(StepStanding.State.MET, after.step("notice").state());
-      assertEquals(Due.State.MET, after.due("notice", "NS-H-01").state());
+      CaseScenario told = story.by(PeopleFixtures.DIRECTOR).does(CaseScenario.notified(yes()));
+      CaseScenario after = told.by(PeopleFixtures.MANAGER).does(mistake(Optional.empty()));
+      assertEquals(StepStatus.State.MET, after.step("notice").state());
+      assertEquals(StepDeadline.State.MET, after.due("notice", "NS-H-01").state());
     }
 
     @Test
     void by_the_business_unit_alone() {
       assertEquals(
           List.of("The business unit closes a case that was opened by mistake."),
-          Story.says(story.by(People.OFFICER).isRefused(mistake(Optional.empty()))));
+          CaseScenario.messages(
+              story.by(PeopleFixtures.OFFICER).isRefused(mistake(Optional.empty()))));
     }
 
     @Test
@@ -86,68 +88,74 @@ class OpenedByMistakeTest {
               "A case is closed as a mistake here and now, not reported as closed.",
               "Say how the case came to be opened by mistake.",
               "That is this very case."),
-          Story.says(
+          CaseScenario.messages(
               story
-                  .by(People.MANAGER)
+                  .by(PeopleFixtures.MANAGER)
                   .isRefusedToReport(
                       on("Mon 2 Mar 2026"), new CaseSetAside(Optional.of("NS-1"), Map.of()))));
     }
 
     @Test
     void past_a_decision_only_with_a_reason_of_its_own() {
-      Story decided = Story.referred().decided("review").on("Thu 12 Mar 2026 9:00");
-      List<Reason> refused = decided.by(People.MANAGER).isRefused(mistake(Optional.empty()));
+      CaseScenario decided = CaseScenario.referred().decided("review").on("Thu 12 Mar 2026 9:00");
+      List<Reason> refused =
+          decided.by(PeopleFixtures.MANAGER).isRefused(mistake(Optional.empty()));
       assertEquals(
           List.of(
               "“What happens next” was decided in this case on 11 March 2026 at 2pm: “review”."
                   + " Others may rest on that."),
-          Story.says(refused));
-      Story all =
+          CaseScenario.messages(refused));
+      CaseScenario all =
           decided
               .because("The decision was recorded in the other case too.")
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .does(mistake(Optional.empty()));
-      assertTrue(all.stands().mistake().isPresent());
-      assertEquals(1, all.marked(Mark.Kind.OVERRIDDEN).size());
+      assertTrue(all.assessment().mistake().isPresent());
+      assertEquals(1, all.flagged(EntryFlag.Kind.OVERRIDDEN).size());
     }
   }
 
   @Nested
-  class Takes {
+  class Accepts {
     @Test
     void nothing_more() {
       List<String> why =
           List.of(
               "This case was closed on 3 March 2026 at 9am, because it was opened by mistake. The"
                   + " case is NS-7.");
-      assertEquals(why, Story.says(closed.by(People.MANAGER).isRefused(fact("died", yes()))));
-      assertEquals(why, Story.says(closed.by(People.MANAGER).isRefused(mistake(Optional.empty()))));
       assertEquals(
           why,
-          Story.says(
-              closed
-                  .by(People.DIRECTOR)
-                  .isRefused(
-                      new Happening.ReviewOpened("r2", "forum-review", "council", Map.of()))));
-    }
-
-    @Test
-    void corrections_and_requests_to_open_it() {
-      closed.by(People.MANAGER).does(Story.corrects(2, "abuse", Story.no()));
-      Happening asks =
-          new Happening.AccessAsked(
-              People.NURSE, Map.of("reason", new Value.Text("I referred the child too.")));
+          CaseScenario.messages(closed.by(PeopleFixtures.MANAGER).isRefused(fact("died", yes()))));
       assertEquals(
-          1, Engine.access(closed.by(People.NURSE).does(asks).caseFile()).waiting().size());
+          why,
+          CaseScenario.messages(
+              closed.by(PeopleFixtures.MANAGER).isRefused(mistake(Optional.empty()))));
+      assertEquals(
+          why,
+          CaseScenario.messages(
+              closed
+                  .by(PeopleFixtures.DIRECTOR)
+                  .isRefused(
+                      new JournalEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))));
     }
 
     @Test
-    void its_closing_back_and_then_goes_on_as_before() {
-      Story again = closed.by(People.MANAGER).does(Story.withdraws(4));
-      assertEquals(Optional.empty(), again.stands().mistake());
-      assertEquals(story.stands().open(), again.stands().open());
+    void corrections_and_access_requests() {
+      closed.by(PeopleFixtures.MANAGER).does(CaseScenario.corrects(2, "abuse", CaseScenario.no()));
+      JournalEvent asks =
+          new JournalEvent.AccessAsked(
+              PeopleFixtures.NURSE, Map.of("reason", new Value.Text("I referred the child too.")));
+      assertEquals(
+          1, Engine.access(closed.by(PeopleFixtures.NURSE).does(asks).caseFile()).waiting().size());
+    }
+
+    @Test
+    void a_withdrawal_of_its_closure_and_then_continues_as_before() {
+      CaseScenario again = closed.by(PeopleFixtures.MANAGER).does(CaseScenario.withdraws(4));
+      assertEquals(Optional.empty(), again.assessment().mistake());
+      assertEquals(story.assessment().open(), again.assessment().open());
       assertTrue(isDrawnFrom(again));
-      again.by(People.MANAGER).does(fact("died", yes()));
+      again.by(PeopleFixtures.MANAGER).does(fact("died", yes()));
     }
   }
 }

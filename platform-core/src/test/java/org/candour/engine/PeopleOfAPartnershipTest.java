@@ -1,16 +1,16 @@
 package org.candour.engine;
 
-import static org.candour.engine.Chronicle.ANN;
-import static org.candour.engine.Chronicle.BEN;
-import static org.candour.engine.Chronicle.CAT;
-import static org.candour.engine.Chronicle.appointed;
-import static org.candour.engine.Chronicle.begun;
-import static org.candour.engine.Chronicle.ends;
-import static org.candour.engine.Chronicle.founding;
-import static org.candour.engine.Chronicle.lay;
-import static org.candour.engine.Chronicle.named;
-import static org.candour.engine.Chronicle.post;
-import static org.candour.engine.Chronicle.withdrawn;
+import static org.candour.engine.PeopleJournalScenario.ANN;
+import static org.candour.engine.PeopleJournalScenario.BEN;
+import static org.candour.engine.PeopleJournalScenario.CAT;
+import static org.candour.engine.PeopleJournalScenario.appointed;
+import static org.candour.engine.PeopleJournalScenario.begun;
+import static org.candour.engine.PeopleJournalScenario.ends;
+import static org.candour.engine.PeopleJournalScenario.founding;
+import static org.candour.engine.PeopleJournalScenario.lay;
+import static org.candour.engine.PeopleJournalScenario.named;
+import static org.candour.engine.PeopleJournalScenario.post;
+import static org.candour.engine.PeopleJournalScenario.withdrawn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,9 +21,9 @@ import java.util.Optional;
 import org.candour.body.appointment.HoldsPost;
 import org.candour.body.appointment.WorksFor;
 import org.candour.criteria.Value;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.PersonNamed;
-import org.candour.journal.Mark;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.PersonNamed;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
@@ -44,8 +44,8 @@ class PeopleOfAPartnershipTest {
   @DisplayName("The first people are named by the service's configuration")
   class The_first {
     @Test
-    void and_run_its_business() {
-      assertTrue(begun().holds(ANN, MANAGER, "Mon 5 Jan 2026 9:01"));
+    void and_become_the_business_unit() {
+      assertTrue(begun().hasRole(ANN, MANAGER, "Mon 5 Jan 2026 9:01"));
       assertEquals("operator", begun().peopleFile().journal().get(1).stamp().by().person().value());
     }
 
@@ -58,8 +58,8 @@ class PeopleOfAPartnershipTest {
     }
 
     @Test
-    void and_nobody_once_somebody_runs_it() {
-      Chronicle run =
+    void but_not_once_a_business_unit_exists() {
+      PeopleJournalScenario run =
           founding("Mon 5 Jan 2026 9:00")
               .does(named(ANN), post("m1", ANN, "council", "manager"))
               .on("Mon 5 Jan 2026 10:00");
@@ -72,9 +72,9 @@ class PeopleOfAPartnershipTest {
   @Nested
   class An_appointment {
     @Test
-    void is_made_by_the_business_unit_and_by_nobody_else() {
-      Chronicle made = begun().does(post("d1", BEN, "council", "director"));
-      assertTrue(made.holds(BEN, new HoldsPost("director"), "Mon 5 Jan 2026 9:00"));
+    void is_made_only_by_the_business_unit() {
+      PeopleJournalScenario made = begun().does(post("d1", BEN, "council", "director"));
+      assertTrue(made.hasRole(BEN, new HoldsPost("director"), "Mon 5 Jan 2026 9:00"));
       assertEquals(
           List.of("Appointments here are made by the business unit."),
           made.by(BEN).refused(post("n1", CAT, "icb", "nurse")));
@@ -83,29 +83,32 @@ class PeopleOfAPartnershipTest {
 
     @Test
     void is_made_by_whom_the_framework_says_and_reported_by_the_business_unit() {
-      Happening clinician =
-          appointed("c1", CAT, "icb", Members.CLINICIAN, "Mon 5 Jan 2026", Map.of());
-      Chronicle director = begun().does(post("d1", BEN, "council", "director"));
+      JournalEvent clinician =
+          appointed("c1", CAT, "icb", NominatedGroupFixture.CLINICIAN, "Mon 5 Jan 2026", Map.of());
+      PeopleJournalScenario director = begun().does(post("d1", BEN, "council", "director"));
       assertEquals(
           List.of(
               "This appointment is made by whoever holds the post of Director of Children's"
                   + " Services."),
           director.refused(clinician));
       assertTrue(
-          director.by(BEN).does(clinician).holds(CAT, Members.CLINICIAN, "Mon 5 Jan 2026 10:00"));
+          director
+              .by(BEN)
+              .does(clinician)
+              .hasRole(CAT, NominatedGroupFixture.CLINICIAN, "Mon 5 Jan 2026 10:00"));
       director.on("Tue 6 Jan 2026 9:00").reports("Mon 5 Jan 2026").does(clinician);
     }
 
     @Test
     void that_a_rule_excludes_is_refused_with_it_even_as_a_report() {
-      Happening excluded =
+      JournalEvent excluded =
           appointed(
               "l1",
               BEN,
               "council",
-              Members.LAY,
+              NominatedGroupFixture.LAY,
               "Mon 5 Jan 2026",
-              Map.of(Members.INTEREST, new Value.YesNo(true)));
+              Map.of(NominatedGroupFixture.INTEREST, new Value.YesNo(true)));
       Reason reason = begun().reasons(excluded).get(0);
       assertEquals("NS-A-02", reason.rule().orElseThrow().id().value());
       assertEquals(
@@ -123,7 +126,7 @@ class PeopleOfAPartnershipTest {
 
     @Test
     void to_a_seat_that_is_taken_is_refused() {
-      Chronicle taken = begun().does(lay("l1", BEN, "Mon 5 Jan 2026"));
+      PeopleJournalScenario taken = begun().does(lay("l1", BEN, "Mon 5 Jan 2026"));
       assertEquals(
           List.of(
               "The seat “Lay member” of Members' Group is full: it has one place, and that is"
@@ -132,7 +135,7 @@ class PeopleOfAPartnershipTest {
     }
 
     @Test
-    void of_nobody_who_is_known_here_is_refused() {
+    void of_an_unknown_person_is_refused() {
       assertEquals(
           List.of("This partnership knows nobody by that id."),
           begun().refused(post("d1", new PersonId("dan"), "council", "director")));
@@ -140,25 +143,26 @@ class PeopleOfAPartnershipTest {
 
     @Test
     void may_begin_later_and_gives_nothing_before() {
-      Chronicle planned = begun().does(lay("l1", BEN, "Mon 2 Feb 2026"));
-      assertFalse(planned.holds(BEN, Members.LAY, "Sun 1 Feb 2026 23:59"));
-      assertTrue(planned.holds(BEN, Members.LAY, "Mon 2 Feb 2026 0:00"));
+      PeopleJournalScenario planned = begun().does(lay("l1", BEN, "Mon 2 Feb 2026"));
+      assertFalse(planned.hasRole(BEN, NominatedGroupFixture.LAY, "Sun 1 Feb 2026 23:59"));
+      assertTrue(planned.hasRole(BEN, NominatedGroupFixture.LAY, "Mon 2 Feb 2026 0:00"));
     }
 
     @Test
     void that_is_recorded_late_says_so() {
-      Chronicle late = begun().on("Mon 2 Feb 2026 9:00").does(lay("l1", BEN, "Mon 5 Jan 2026"));
+      PeopleJournalScenario late =
+          begun().on("Mon 2 Feb 2026 9:00").does(lay("l1", BEN, "Mon 5 Jan 2026"));
       assertEquals(
           List.of(
-              new Mark(
-                  Mark.Kind.LATE,
+              new EntryFlag(
+                  EntryFlag.Kind.LATE,
                   Optional.empty(),
                   "It began on 5 January 2026 and was recorded on 2 February 2026.")),
           late.last().verdict().marks());
     }
 
     @Test
-    void goes_by_a_version_in_force_on_its_first_day() {
+    void uses_a_version_in_force_on_its_first_day() {
       assertEquals(
           List.of("No version of this partnership's framework is in force on that day."),
           begun().refused(lay("l1", BEN, "Wed 31 Dec 2025")));
@@ -167,12 +171,12 @@ class PeopleOfAPartnershipTest {
 
   @Nested
   @DisplayName("Users cannot appoint themselves")
-  class Themself {
+  class Self_appointment {
     private static final String NO =
         "Nobody appoints themself, nor makes their own appointment longer.";
 
     /** Ann and Ben are both managers. */
-    private Chronicle two() {
+    private PeopleJournalScenario two() {
       return begun().does(post("m2", BEN, "council", "manager"));
     }
 
@@ -189,7 +193,8 @@ class PeopleOfAPartnershipTest {
 
     @Test
     void by_ending_and_making_it_again() {
-      Chronicle ending = two().does(ends("m1", "Fri 30 Jan 2026")).on("Mon 12 Jan 2026 9:00");
+      PeopleJournalScenario ending =
+          two().does(ends("m1", "Fri 30 Jan 2026")).on("Mon 12 Jan 2026 9:00");
       assertEquals(
           List.of(NO),
           ending.refused(appointed("m3", ANN, "council", MANAGER, "Sat 31 Jan 2026", Map.of())));
@@ -197,63 +202,64 @@ class PeopleOfAPartnershipTest {
 
     @Test
     void by_ending_it_later_than_it_would_have() {
-      Chronicle ending = two().does(ends("m1", "Fri 30 Jan 2026"));
+      PeopleJournalScenario ending = two().does(ends("m1", "Fri 30 Jan 2026"));
       assertEquals(
           List.of("It ends on 30 January 2026 already."),
           ending.refused(ends("m1", "Sat 28 Feb 2026")));
     }
 
     @Test
-    void by_taking_back_its_end() {
-      Chronicle ending = two().by(BEN).does(ends("m1", "Fri 30 Jan 2026"));
+    void by_withdrawing_its_end() {
+      PeopleJournalScenario ending = two().by(BEN).does(ends("m1", "Fri 30 Jan 2026"));
       long place = ending.last().place();
       assertEquals(List.of(NO), ending.by(ANN).refused(withdrawn(place)));
-      assertTrue(ending.by(BEN).does(withdrawn(place)).holds(ANN, MANAGER, "Sun 1 Mar 2026 9:00"));
+      assertTrue(
+          ending.by(BEN).does(withdrawn(place)).hasRole(ANN, MANAGER, "Sun 1 Mar 2026 9:00"));
     }
   }
 
   @Nested
   class An_end {
-    private Chronicle seated() {
+    private PeopleJournalScenario seated() {
       return begun().does(lay("l1", BEN, "Mon 5 Jan 2026")).on("Fri 6 Feb 2026 11:00");
     }
 
     @Test
-    void at_once_leaves_nothing_from_that_moment_though_the_day_counts() {
-      Chronicle ended = seated().does(seated().endsNow("l1"));
-      assertTrue(ended.holds(BEN, Members.LAY, "Fri 6 Feb 2026 10:59"));
-      assertFalse(ended.holds(BEN, Members.LAY, "Fri 6 Feb 2026 11:00"));
+    void with_immediate_effect_removes_the_role_at_once_though_the_day_counts() {
+      PeopleJournalScenario ended = seated().does(seated().endsNow("l1"));
+      assertTrue(ended.hasRole(BEN, NominatedGroupFixture.LAY, "Fri 6 Feb 2026 10:59"));
+      assertFalse(ended.hasRole(BEN, NominatedGroupFixture.LAY, "Fri 6 Feb 2026 11:00"));
       assertTrue(
           ended
               .roster()
               .appointments()
-              .holding(Members.LAY, Dates.day("Fri 6 Feb 2026"))
+              .holding(NominatedGroupFixture.LAY, TestDates.day("Fri 6 Feb 2026"))
               .contains(BEN));
     }
 
     @Test
-    void at_once_makes_room_the_same_day() {
-      Chronicle ended = seated().does(seated().endsNow("l1"));
+    void with_immediate_effect_frees_the_seat_the_same_day() {
+      PeopleJournalScenario ended = seated().does(seated().endsNow("l1"));
       assertTrue(
           ended
               .does(lay("l2", CAT, "Fri 6 Feb 2026"))
-              .holds(CAT, Members.LAY, "Fri 6 Feb 2026 12:00"));
+              .hasRole(CAT, NominatedGroupFixture.LAY, "Fri 6 Feb 2026 12:00"));
     }
 
     @Test
-    void on_a_day_leaves_that_day_whole_and_makes_room_the_next() {
-      Chronicle ended = seated().does(ends("l1", "Fri 6 Feb 2026"));
-      assertTrue(ended.holds(BEN, Members.LAY, "Fri 6 Feb 2026 23:59"));
-      assertFalse(ended.holds(BEN, Members.LAY, "Sat 7 Feb 2026 0:00"));
+    void on_a_date_includes_that_day_and_frees_the_seat_the_next() {
+      PeopleJournalScenario ended = seated().does(ends("l1", "Fri 6 Feb 2026"));
+      assertTrue(ended.hasRole(BEN, NominatedGroupFixture.LAY, "Fri 6 Feb 2026 23:59"));
+      assertFalse(ended.hasRole(BEN, NominatedGroupFixture.LAY, "Sat 7 Feb 2026 0:00"));
       assertEquals(1, ended.refused(lay("l2", CAT, "Fri 6 Feb 2026")).size());
       ended.does(lay("l2", CAT, "Sat 7 Feb 2026"));
     }
 
     @Test
     void on_a_day_that_has_passed_says_that_it_was_recorded_late() {
-      Chronicle ended = seated().does(ends("l1", "Fri 30 Jan 2026"));
-      assertEquals(Mark.Kind.LATE, ended.last().verdict().marks().get(0).kind());
-      assertFalse(ended.holds(BEN, Members.LAY, "Fri 6 Feb 2026 11:00"));
+      PeopleJournalScenario ended = seated().does(ends("l1", "Fri 30 Jan 2026"));
+      assertEquals(EntryFlag.Kind.LATE, ended.last().verdict().marks().get(0).kind());
+      assertFalse(ended.hasRole(BEN, NominatedGroupFixture.LAY, "Fri 6 Feb 2026 11:00"));
     }
 
     @Test
@@ -272,22 +278,22 @@ class PeopleOfAPartnershipTest {
     }
 
     @Test
-    void of_the_last_who_runs_it_is_refused_and_not_of_one_of_two() {
+    void is_refused_for_the_last_business_unit_member_but_not_for_one_of_two() {
       assertEquals(List.of(alone("6 February 2026")), seated().refused(seated().endsNow("m1")));
       assertEquals(List.of(alone("1 March 2026")), seated().refused(ends("m1", "Sat 28 Feb 2026")));
-      Chronicle two =
+      PeopleJournalScenario two =
           seated().does(appointed("m2", CAT, "council", MANAGER, "Fri 6 Feb 2026", Map.of()));
-      assertFalse(two.does(two.endsNow("m1")).holds(ANN, MANAGER, "Fri 6 Feb 2026 11:00"));
+      assertFalse(two.does(two.endsNow("m1")).hasRole(ANN, MANAGER, "Fri 6 Feb 2026 11:00"));
     }
   }
 
   @Nested
   class A_withdrawal {
     @Test
-    void of_an_appointment_means_that_nobody_held_it() {
-      Chronicle made = begun().does(lay("l1", BEN, "Mon 5 Jan 2026"));
-      Chronicle undone = made.does(withdrawn(made.last().place()));
-      assertFalse(undone.holds(BEN, Members.LAY, "Mon 5 Jan 2026 9:00"));
+    void of_an_appointment_means_that_it_was_never_held() {
+      PeopleJournalScenario made = begun().does(lay("l1", BEN, "Mon 5 Jan 2026"));
+      PeopleJournalScenario undone = made.does(withdrawn(made.last().place()));
+      assertFalse(undone.hasRole(BEN, NominatedGroupFixture.LAY, "Mon 5 Jan 2026 9:00"));
       undone.does(lay("l2", CAT, "Mon 5 Jan 2026"));
       assertEquals(
           List.of("That entry has been withdrawn already."),
@@ -295,21 +301,24 @@ class PeopleOfAPartnershipTest {
     }
 
     @Test
-    void of_an_end_is_judged_as_an_appointment_is() {
-      Chronicle ended =
+    void of_an_end_is_validated_like_an_appointment() {
+      PeopleJournalScenario ended =
           begun().does(lay("l1", BEN, "Mon 5 Jan 2026")).does(ends("l1", "Fri 30 Jan 2026"));
       long end = ended.last().place();
-      Chronicle followed = ended.does(lay("l2", CAT, "Sat 31 Jan 2026"));
+      PeopleJournalScenario followed = ended.does(lay("l2", CAT, "Sat 31 Jan 2026"));
       assertEquals(
           List.of(
               "The seat “Lay member” of Members' Group is full: it has one place, and that is"
                   + " taken."),
           followed.refused(withdrawn(end)));
-      assertTrue(ended.does(withdrawn(end)).holds(BEN, Members.LAY, "Sun 1 Mar 2026 9:00"));
+      assertTrue(
+          ended
+              .does(withdrawn(end))
+              .hasRole(BEN, NominatedGroupFixture.LAY, "Sun 1 Mar 2026 9:00"));
     }
 
     @Test
-    void of_the_only_one_who_runs_it_is_refused() {
+    void of_the_only_business_unit_member_is_refused() {
       assertEquals(List.of(alone("5 January 2026")), begun().refused(withdrawn(2)));
     }
 
@@ -322,13 +331,13 @@ class PeopleOfAPartnershipTest {
 
   @Nested
   class A_name {
-    private Happening name(String id, String name) {
+    private JournalEvent name(String id, String name) {
       return new PersonNamed(new PersonId(id), Map.of(PersonNamed.NAME, new Value.Text(name)));
     }
 
     @Test
     void is_the_last_that_was_given() {
-      Chronicle renamed = begun().does(name("ben", "Ben Field"));
+      PeopleJournalScenario renamed = begun().does(name("ben", "Ben Field"));
       assertEquals(new Value.Text("Ben Field"), renamed.roster().names().get(BEN));
     }
 
@@ -344,12 +353,13 @@ class PeopleOfAPartnershipTest {
   void an_entry_of_a_case_is_not_written_there() {
     assertEquals(
         List.of("That is written in the journal of a case or of a body."),
-        begun().refused(new Happening.CaseOpened("NS-1")));
+        begun().refused(new JournalEvent.CaseOpened("NS-1")));
   }
 
   @Test
-  void no_mark_names_anybody() {
-    Chronicle late = begun().on("Mon 2 Feb 2026 9:00").does(lay("l1", BEN, "Mon 5 Jan 2026"));
+  void no_flag_contains_a_name() {
+    PeopleJournalScenario late =
+        begun().on("Mon 2 Feb 2026 9:00").does(lay("l1", BEN, "Mon 5 Jan 2026"));
     assertFalse(
         late.last().verdict().toString().toLowerCase(java.util.Locale.ROOT).contains("ben"));
   }

@@ -1,9 +1,9 @@
 package org.candour.engine;
 
-import static org.candour.engine.Chronicle.ANN;
-import static org.candour.engine.Chronicle.BEN;
-import static org.candour.engine.Chronicle.begun;
-import static org.candour.engine.Chronicle.post;
+import static org.candour.engine.PeopleJournalScenario.ANN;
+import static org.candour.engine.PeopleJournalScenario.BEN;
+import static org.candour.engine.PeopleJournalScenario.begun;
+import static org.candour.engine.PeopleJournalScenario.post;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Set;
 import org.candour.criteria.Value;
 import org.candour.engine.people.ProposedVersion;
-import org.candour.journal.Happening.PersonNamed;
-import org.candour.journal.Happening.PolicyApproved;
-import org.candour.journal.Happening.PolicyReturned;
-import org.candour.journal.Happening.PolicySent;
-import org.candour.journal.Happening.PolicyWithdrawn;
-import org.candour.journal.Mark;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent.PersonNamed;
+import org.candour.journal.JournalEvent.PolicyApproved;
+import org.candour.journal.JournalEvent.PolicyReturned;
+import org.candour.journal.JournalEvent.PolicySent;
+import org.candour.journal.JournalEvent.PolicyWithdrawn;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -27,24 +27,24 @@ class PolicyApprovedTest {
   private static final LocalDate LATER = LocalDate.of(2026, 3, 1);
 
   /** Ann and Ben are the business unit. */
-  private final Chronicle two = begun().does(post("m2", BEN, "council", "manager"));
+  private final PeopleJournalScenario two = begun().does(post("m2", BEN, "council", "manager"));
 
   private static PolicySent sent(LocalDate from) {
     return new PolicySent(2, from, "00ff", Set.of(ANN));
   }
 
   @Test
-  void is_approved_by_somebody_who_did_not_write_in_it() {
-    Chronicle waits = two.by(ANN).does(sent(LATER));
+  void is_approved_by_a_user_who_did_not_edit_it() {
+    PeopleJournalScenario waits = two.by(ANN).does(sent(LATER));
     assertEquals(
         List.of("You wrote in this version, so somebody else approves it."),
         waits.by(ANN).refused(new PolicyApproved(2, "00ff")));
-    Chronicle approved = waits.by(BEN).does(new PolicyApproved(2, "00ff"));
+    PeopleJournalScenario approved = waits.by(BEN).does(new PolicyApproved(2, "00ff"));
     assertTrue(ProposedVersion.in(approved.peopleFile().journal()).get(0).approved());
   }
 
   @Test
-  void is_marked_where_an_account_like_that_of_a_writer_approves_it() {
+  void is_flagged_if_the_approver_account_resembles_that_of_an_author() {
     PolicyApproved approves = new PolicyApproved(2, "00ff");
     assertEquals(
         List.of(), two.by(ANN).does(sent(LATER)).by(BEN).does(approves).last().verdict().marks());
@@ -52,19 +52,20 @@ class PolicyApprovedTest {
         Map.of(
             PersonNamed.NAME, new Value.Text("Ann "),
             PersonNamed.ADDRESS, new Value.Text("ann@example.org"));
-    Chronicle alike = two.by(ANN).does(new PersonNamed(ANN, ann), new PersonNamed(BEN, ann));
+    PeopleJournalScenario alike =
+        two.by(ANN).does(new PersonNamed(ANN, ann), new PersonNamed(BEN, ann));
     assertEquals(
         List.of(
             "Somebody of the same name and email address wrote in it under another account. The"
                 + " service knows accounts, not whose they are."),
         alike.does(sent(LATER)).by(BEN).does(approves).last().verdict().marks().stream()
-            .map(Mark::says)
+            .map(EntryFlag::says)
             .toList());
   }
 
   @Test
   void is_approved_as_the_text_that_was_sent_and_no_other() {
-    Chronicle waits = two.by(ANN).does(sent(LATER));
+    PeopleJournalScenario waits = two.by(ANN).does(sent(LATER));
     assertEquals(
         List.of("That is not the text that was sent for approval."),
         waits.by(BEN).refused(new PolicyApproved(2, "0000")));
@@ -74,27 +75,27 @@ class PolicyApprovedTest {
   }
 
   @Test
-  void holds_from_the_next_day_at_the_earliest() {
+  void takes_effect_the_next_day_at_the_earliest() {
     assertEquals(
         List.of("A version takes effect tomorrow at the earliest. You gave 5 January 2026."),
         two.by(ANN).refused(sent(LocalDate.of(2026, 1, 5))));
   }
 
   @Test
-  void waits_alone() {
-    Chronicle waits = two.by(ANN).does(sent(LATER));
+  void is_the_only_one_awaiting_approval() {
+    PeopleJournalScenario waits = two.by(ANN).does(sent(LATER));
     assertEquals(
         List.of("Version 2 waits for approval already."),
         waits.by(ANN).refused(sent(LATER.plusDays(1))));
   }
 
   @Test
-  void is_returned_with_the_reason_and_then_waits_no_more() {
-    Chronicle waits = two.by(ANN).does(sent(LATER));
+  void is_returned_with_a_reason_and_is_then_no_longer_pending() {
+    PeopleJournalScenario waits = two.by(ANN).does(sent(LATER));
     assertEquals(
         List.of("Say what is to be changed before it can be approved."),
         waits.by(BEN).refused(new PolicyReturned(2, "00ff", Map.of())));
-    Chronicle returned =
+    PeopleJournalScenario returned =
         waits
             .by(BEN)
             .does(

@@ -1,9 +1,9 @@
 package org.candour.engine;
 
-import static org.candour.engine.Chronicle.ANN;
-import static org.candour.engine.Chronicle.BEN;
-import static org.candour.engine.Chronicle.begun;
-import static org.candour.engine.Chronicle.post;
+import static org.candour.engine.PeopleJournalScenario.ANN;
+import static org.candour.engine.PeopleJournalScenario.BEN;
+import static org.candour.engine.PeopleJournalScenario.begun;
+import static org.candour.engine.PeopleJournalScenario.post;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.body.appointment.HoldsPost;
-import org.candour.engine.scrutiny.Sample;
-import org.candour.journal.Happening.SampleDrawn;
+import org.candour.engine.scrutiny.SampleDraw;
+import org.candour.journal.JournalEvent.SampleDrawn;
 import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,8 @@ class SampleDrawnTest {
   private static final LocalDate LAST = LocalDate.of(2025, 12, 31);
 
   /** Ben is the scrutineer from 5 January 2026; Ann is the business unit. */
-  private final Chronicle scrutinised = begun().does(post("s1", BEN, "council", "scrutineer"));
+  private final PeopleJournalScenario scrutinised =
+      begun().does(post("s1", BEN, "council", "scrutineer"));
 
   private static SampleDrawn sample(String seed, int size, int population) {
     List<String> cases =
@@ -39,31 +40,31 @@ class SampleDrawnTest {
         FIRST,
         LAST,
         population,
-        Sample.hash(cases),
-        new Sample(seed, Math.max(0, size)).of(cases));
+        SampleDraw.hash(cases),
+        new SampleDraw(seed, Math.max(0, size)).of(cases));
   }
 
   private static SampleDrawn of(List<String> drawn) {
     return new SampleDrawn(
-        "1", 2, Optional.empty(), FIRST, LAST, 9, Sample.hash(List.of("x")), drawn);
+        "1", 2, Optional.empty(), FIRST, LAST, 9, SampleDraw.hash(List.of("x")), drawn);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 6, 7, 8, 300})
-  void is_drawn_by_the_scrutineer_whatever_there_is_to_draw_from(int population) {
-    Chronicle drawn = scrutinised.by(BEN).does(sample("48213377", 7, population));
+  void is_drawn_by_the_scrutineer_for_any_population_size(int population) {
+    PeopleJournalScenario drawn = scrutinised.by(BEN).does(sample("48213377", 7, population));
     assertEquals(Math.min(7, population), ((SampleDrawn) drawn.last().what()).drawn().size());
     assertTrue(drawn.last().effective());
   }
 
   @Test
-  void leaves_everybody_what_they_hold() {
-    Chronicle drawn = scrutinised.by(BEN).does(sample("1", 5, 9));
+  void leaves_appointments_unchanged() {
+    PeopleJournalScenario drawn = scrutinised.by(BEN).does(sample("1", 5, 9));
     assertEquals(scrutinised.roster(), drawn.roster());
   }
 
   @Test
-  void is_drawn_by_nobody_else() {
+  void cannot_be_drawn_by_other_users() {
     List<Reason> reasons = scrutinised.by(ANN).reasons(sample("1", 5, 9));
     assertEquals(
         List.of("A sample for an audit is drawn by the scrutineer of the partnership."),
@@ -72,20 +73,20 @@ class SampleDrawnTest {
   }
 
   @Test
-  void is_drawn_by_nobody_whose_appointment_has_ended_or_is_still_to_begin() {
-    Chronicle ended = scrutinised.does(scrutinised.endsNow("s1"));
+  void cannot_be_drawn_by_a_past_or_future_scrutineer() {
+    PeopleJournalScenario ended = scrutinised.does(scrutinised.endsNow("s1"));
     assertEquals(1, ended.by(BEN).refused(sample("1", 5, 9)).size());
-    Chronicle later =
+    PeopleJournalScenario later =
         begun()
             .does(
-                Chronicle.appointed(
+                PeopleJournalScenario.appointed(
                     "s1", BEN, "council", new HoldsPost("scrutineer"), "Tue 6 Jan 2026", Map.of()));
     assertEquals(1, later.by(BEN).refused(sample("1", 5, 9)).size());
     later.on("Tue 6 Jan 2026 9:00").by(BEN).does(sample("1", 5, 9));
   }
 
   @Test
-  void is_refused_in_words_where_there_is_nothing_to_draw_from() {
+  void is_refused_with_a_message_if_the_population_is_empty() {
     assertEquals(
         List.of(
             "There is nothing to draw from: no cases referred from 1 January 2025 to 31 December"
@@ -102,19 +103,19 @@ class SampleDrawnTest {
   }
 
   @Test
-  void takes_no_text_for_a_seed() {
+  void rejects_free_text_as_a_seed() {
     assertEquals(
         Optional.of("seed"), scrutinised.by(BEN).reasons(sample("Jo Smith", 5, 9)).get(0).field());
   }
 
   @Test
-  void takes_no_period_that_ends_before_it_begins() {
-    SampleDrawn it =
+  void rejects_a_period_that_ends_before_it_begins() {
+    SampleDrawn sampleDrawn =
         new SampleDrawn(
-            "1", 5, Optional.empty(), LAST, FIRST, 0, Sample.hash(List.of()), List.of());
+            "1", 5, Optional.empty(), LAST, FIRST, 0, SampleDraw.hash(List.of()), List.of());
     assertEquals(
         "The last day of a period is no earlier than the first.",
-        scrutinised.by(BEN).refused(it).get(0));
+        scrutinised.by(BEN).refused(sampleDrawn).get(0));
   }
 
   @Test
@@ -131,7 +132,7 @@ class SampleDrawnTest {
 
   @Test
   void has_the_cases_that_its_seed_draws_and_no_others() {
-    List<String> two = new Sample("1", 2).of(List.of("A", "B"));
+    List<String> two = new SampleDraw("1", 2).of(List.of("A", "B"));
     scrutinised.by(BEN).does(of(two));
     List<String> wrong = List.of("These are not the cases that the seed draws.");
     assertEquals(wrong, scrutinised.by(BEN).refused(of(List.of(two.get(1), two.get(0)))));
@@ -142,7 +143,8 @@ class SampleDrawnTest {
 
   @Test
   void cannot_be_withdrawn() {
-    Chronicle drawn = scrutinised.by(BEN).does(sample("1", 5, 9));
-    assertEquals(1, drawn.by(ANN).refused(Chronicle.withdrawn(drawn.last().place())).size());
+    PeopleJournalScenario drawn = scrutinised.by(BEN).does(sample("1", 5, 9));
+    assertEquals(
+        1, drawn.by(ANN).refused(PeopleJournalScenario.withdrawn(drawn.last().place())).size());
   }
 }

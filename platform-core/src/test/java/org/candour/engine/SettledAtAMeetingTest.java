@@ -1,13 +1,13 @@
 package org.candour.engine;
 
-import static org.candour.engine.Dates.at;
-import static org.candour.engine.Dates.on;
-import static org.candour.engine.Rules.rule;
-import static org.candour.engine.Story.chairedBy;
-import static org.candour.engine.Story.decides;
-import static org.candour.engine.Story.disagree;
-import static org.candour.engine.Story.fullPanel;
-import static org.candour.engine.Story.settles;
+import static org.candour.engine.CaseScenario.chairedBy;
+import static org.candour.engine.CaseScenario.decides;
+import static org.candour.engine.CaseScenario.disagree;
+import static org.candour.engine.CaseScenario.fullPanel;
+import static org.candour.engine.CaseScenario.settles;
+import static org.candour.engine.RuleFixtures.rule;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,19 +22,19 @@ import org.candour.criteria.Value;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
 import org.candour.engine.progress.Offer;
-import org.candour.engine.progress.StepStanding.State;
+import org.candour.engine.progress.StepStatus.State;
 import org.candour.framework.Framework;
-import org.candour.journal.Happening;
-import org.candour.journal.Mark;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
 import org.candour.journal.Sitting;
-import org.candour.pathway.Ladder;
+import org.candour.pathway.EscalationPath;
 import org.candour.pathway.Owner;
 import org.candour.quorum.vote.Ballot;
 import org.candour.quorum.vote.Vote;
 import org.candour.rule.Reason;
 import org.candour.rule.Rule;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Counting;
+import org.candour.time.CountingConvention;
 import org.candour.time.WorkingDays;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -50,55 +50,59 @@ class SettledAtAMeetingTest {
   private static final Rule FIVE = rule("NS-J-03", "The Board has five working days.");
 
   private static final Framework BOARD_FIRST =
-      Northshire.climbing(
-          new Ladder(
+      Northshire.withEscalationPath(
+          new EscalationPath(
               "up",
               "Where a disagreement goes",
               Northshire.DISPUTE,
               List.of(
-                  new Ladder.Rung(
+                  new EscalationPath.EscalationLevel(
                       List.of(
-                          new Ladder.Route(
+                          new EscalationPath.Route(
                               Optional.empty(), new Owner.OfBody("board", "the Board"))),
-                      Optional.of(new WorkingDays(5, Counting.RECEIPT_IS_DAY_0)),
+                      Optional.of(new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_0)),
                       Optional.of(FIVE)),
-                  new Ladder.Rung(Optional.empty(), new Owner.OfBody("executive", "the Executive")),
-                  new Ladder.Rung(
+                  new EscalationPath.EscalationLevel(
+                      Optional.empty(), new Owner.OfBody("executive", "the Executive")),
+                  new EscalationPath.EscalationLevel(
                       Optional.empty(),
                       new Owner.HolderOf("commissioner", "the Chief Constable")))));
 
-  private final Story up =
-      Story.referred(Story.blank(BOARD_FIRST, "Mon 2 Mar 2026 9:00"), false)
+  private final CaseScenario up =
+      CaseScenario.referred(CaseScenario.blank(BOARD_FIRST, "Mon 2 Mar 2026 9:00"), false)
           .returned()
           .on("Wed 11 Mar 2026 14:00")
-          .by(People.MANAGER)
+          .by(PeopleFixtures.MANAGER)
           .does(disagree());
 
   private static Sitting meeting(String body, PersonId... people) {
     List<Attendee> present =
-        Stream.of(people).flatMap(p -> Story.seated(body, p).stream()).toList();
-    return chairedBy(people[0], Story.sitting(body, present, Ballot.AYE));
+        Stream.of(people).flatMap(person -> CaseScenario.seated(body, person).stream()).toList();
+    return chairedBy(people[0], CaseScenario.sitting(body, present, Ballot.AYE));
   }
 
   private static Optional<Sitting> quorate() {
-    return Optional.of(meeting("board", People.CHIEF, People.COMMISSIONER, People.NURSE));
+    return Optional.of(
+        meeting("board", PeopleFixtures.CHIEF, PeopleFixtures.COMMISSIONER, PeopleFixtures.NURSE));
   }
 
   private static Optional<Sitting> withoutThePolice() {
-    return Optional.of(meeting("board", People.CHIEF, People.NURSE));
+    return Optional.of(meeting("board", PeopleFixtures.CHIEF, PeopleFixtures.NURSE));
   }
 
   private static Optional<Sitting> executive() {
-    return Optional.of(meeting("executive", People.CHIEF, People.COMMISSIONER, People.NURSE));
+    return Optional.of(
+        meeting(
+            "executive", PeopleFixtures.CHIEF, PeopleFixtures.COMMISSIONER, PeopleFixtures.NURSE));
   }
 
-  private static Happening goesUp(int rung, Optional<Sitting> sitting) {
-    return new Happening.DisagreementEscalated(
+  private static JournalEvent escalates(int rung, Optional<Sitting> sitting) {
+    return new JournalEvent.DisagreementEscalated(
         "r1", "what-next", rung, Map.of("reason", new Value.Text("No way was found.")), sitting);
   }
 
-  private static Happening planned(String body) {
-    return new Happening.SittingPlanned(
+  private static JournalEvent planned(String body) {
+    return new JournalEvent.SittingPlanned(
         "r1", "what-next", body, "m1", "i1", on("Mon 16 Mar 2026"), Map.of());
   }
 
@@ -109,63 +113,65 @@ class SettledAtAMeetingTest {
   @Nested
   class Is_settled {
     @Test
-    void at_a_quorate_meeting_whose_attendance_the_entry_keeps() {
-      Story settled = up.by(People.MANAGER).does(settles("review", quorate()));
+    void at_a_quorate_meeting_whose_attendance_the_entry_stores() {
+      CaseScenario settled = up.by(PeopleFixtures.MANAGER).does(settles("review", quorate()));
 
       assertEquals(State.MET, settled.step("what-next").state());
       assertEquals(Optional.of("review"), settled.step("what-next").outcome());
-      assertEquals(quorate(), settled.last().what().restsOn());
-      assertTrue(settled.marked(Mark.Kind.NOTE).stream().anyMatch(s -> s.startsWith("Quorate")));
-      assertEquals(List.of(), settled.stands().findings());
+      assertEquals(quorate(), settled.last().what().basedOnSitting());
+      assertTrue(
+          settled.flagged(EntryFlag.Kind.NOTE).stream().anyMatch(s -> s.startsWith("Quorate")));
+      assertEquals(List.of(), settled.assessment().findings());
     }
 
     @Test
-    void by_nobody_outside_a_meeting_not_even_one_of_its_members() {
-      List<Reason> refused = up.by(People.CHIEF).isRefused(settles("review"));
+    void not_outside_a_meeting_even_by_one_of_its_members() {
+      List<Reason> refused = up.by(PeopleFixtures.CHIEF).isRefused(settles("review"));
 
       assertEquals(
           List.of("The disagreement on “What happens next” is settled at a meeting of the Board."),
-          Story.says(refused));
+          CaseScenario.messages(refused));
       assertEquals(List.of("NS-J-02"), rules(refused));
       assertEquals(
           Optional.of(
               "Put it on the agenda of a meeting of the Board, and record there how it was"
                   + " settled."),
           refused.get(0).remedy());
-      assertEquals(1, up.by(People.MANAGER).isRefused(settles("review")).size());
+      assertEquals(1, up.by(PeopleFixtures.MANAGER).isRefused(settles("review")).size());
     }
 
     @Test
     void by_no_agreement_of_its_members_before_a_challenge_is_answered() {
-      Happening agreed = Happening.Agreed.to(settles("review", Optional.empty()));
-      Story challenged =
-          up.by(People.SCRUTINEER)
+      JournalEvent agreed = JournalEvent.Agreed.to(settles("review", Optional.empty()));
+      CaseScenario challenged =
+          up.by(PeopleFixtures.SCRUTINEER)
               .does(
-                  new Happening.ScrutinyNoted(
-                      Happening.ScrutinyNoted.Note.CHALLENGE,
-                      Map.of(Happening.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
+                  new JournalEvent.ScrutinyNoted(
+                      JournalEvent.ScrutinyNoted.Note.CHALLENGE,
+                      Map.of(JournalEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
 
       assertEquals(
           List.of("A challenge of the scrutineer has not been answered."),
-          Story.says(challenged.by(People.CHIEF).isRefused(agreed)));
-      up.by(People.CHIEF).does(agreed);
+          CaseScenario.messages(challenged.by(PeopleFixtures.CHIEF).isRefused(agreed)));
+      up.by(PeopleFixtures.CHIEF).does(agreed);
     }
 
     @Test
     void not_while_the_meeting_is_inquorate() {
-      List<Reason> refused = up.by(People.MANAGER).isRefused(settles("review", withoutThePolice()));
+      List<Reason> refused =
+          up.by(PeopleFixtures.MANAGER).isRefused(settles("review", withoutThePolice()));
 
       assertEquals(List.of("NS-C-02"), rules(refused));
       assertTrue(refused.get(0).says().startsWith("Board: Not quorate"), refused.get(0).says());
     }
 
     @Test
-    void not_under_somebody_who_may_not_chair_it() {
-      Sitting wrong = chairedBy(People.NURSE, quorate().orElseThrow());
+    void not_under_an_ineligible_chair() {
+      Sitting wrong = chairedBy(PeopleFixtures.NURSE, quorate().orElseThrow());
 
       assertEquals(
           List.of("NS-B-02"),
-          rules(up.by(People.MANAGER).isRefused(settles("review", Optional.of(wrong)))));
+          rules(up.by(PeopleFixtures.MANAGER).isRefused(settles("review", Optional.of(wrong)))));
     }
 
     @Test
@@ -177,7 +183,8 @@ class SettledAtAMeetingTest {
       assertEquals(
           List.of("NS-J-05"),
           rules(
-              up.by(People.MANAGER).isRefused(settles("review", Optional.of(all.voting(votes))))));
+              up.by(PeopleFixtures.MANAGER)
+                  .isRefused(settles("review", Optional.of(all.voting(votes))))));
     }
 
     @Test
@@ -186,35 +193,42 @@ class SettledAtAMeetingTest {
           List.of(
               "This meeting is not one of the Board, which has the disagreement on “What happens"
                   + " next”."),
-          Story.says(
-              up.by(People.MANAGER).isRefused(settles("review", Optional.of(fullPanel()))).stream()
+          CaseScenario.messages(
+              up
+                  .by(PeopleFixtures.MANAGER)
+                  .isRefused(settles("review", Optional.of(fullPanel())))
+                  .stream()
                   .filter(r -> r.field().equals(Optional.of("meeting")))
                   .toList()));
     }
 
     @Test
-    void not_at_a_meeting_of_a_higher_rung() {
+    void not_at_a_meeting_of_a_higher_level() {
       assertEquals(
           List.of("“What happens next” is with the Board, and no rung is skipped."),
-          Story.says(up.by(People.MANAGER).isRefused(settles("review", executive()))));
+          CaseScenario.messages(
+              up.by(PeopleFixtures.MANAGER).isRefused(settles("review", executive()))));
     }
 
     @Test
-    void on_the_word_of_the_business_unit_or_of_somebody_who_was_there() {
-      assertTrue(up.by(People.MANAGER).does(settles("review", quorate())).last().effective());
-      assertFalse(up.by(People.NURSE).does(settles("review", quorate())).last().effective());
+    void as_recorded_by_the_business_unit_or_an_attendee() {
+      assertTrue(
+          up.by(PeopleFixtures.MANAGER).does(settles("review", quorate())).last().effective());
+      assertFalse(
+          up.by(PeopleFixtures.NURSE).does(settles("review", quorate())).last().effective());
       assertEquals(
           List.of(
               "A decision of the Board is recorded by the business unit or by a member who was"
                   + " there."),
-          Story.says(up.by(People.OFFICER).isRefused(settles("review", quorate()))));
+          CaseScenario.messages(
+              up.by(PeopleFixtures.OFFICER).isRefused(settles("review", quorate()))));
     }
 
     @Test
-    void not_before_it_came_up() {
+    void not_before_it_was_escalated() {
       assertTrue(
-          Story.says(
-                  up.by(People.MANAGER)
+          CaseScenario.messages(
+                  up.by(PeopleFixtures.MANAGER)
                       .isRefusedToReport(on("Tue 10 Mar 2026"), settles("review", quorate())))
               .contains(
                   "The disagreement on “What happens next” came up on 11 March 2026 at 2pm. You"
@@ -223,11 +237,12 @@ class SettledAtAMeetingTest {
 
     @Test
     void once() {
-      Story settled = up.by(People.MANAGER).does(settles("review", quorate()));
+      CaseScenario settled = up.by(PeopleFixtures.MANAGER).does(settles("review", quorate()));
 
       assertEquals(
           List.of("“What happens next” has already been decided: “review”."),
-          Story.says(settled.by(People.MANAGER).isRefused(settles("review", quorate()))));
+          CaseScenario.messages(
+              settled.by(PeopleFixtures.MANAGER).isRefused(settles("review", quorate()))));
     }
   }
 
@@ -235,10 +250,10 @@ class SettledAtAMeetingTest {
   class That_was_settled_elsewhere {
     @Test
     void has_the_effect_of_the_act_when_the_meeting_was_quorate() {
-      Story later = up.on("Thu 12 Mar 2026 9:00");
-      Story reported =
+      CaseScenario later = up.on("Thu 12 Mar 2026 9:00");
+      CaseScenario reported =
           later
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .reports(at("Wed 11 Mar 2026 16:00"), settles("review", quorate()));
 
       assertTrue(reported.last().effective());
@@ -246,49 +261,49 @@ class SettledAtAMeetingTest {
     }
 
     @Test
-    void is_kept_as_a_breach_without_effect_when_it_was_not() {
-      Story reported = inquorate();
+    void is_recorded_as_a_breach_without_effect_when_it_was_inquorate() {
+      CaseScenario reported = inquorate();
 
       assertFalse(reported.last().effective());
-      assertEquals(1, reported.marked(Mark.Kind.BREACH).size());
+      assertEquals(1, reported.flagged(EntryFlag.Kind.BREACH).size());
       assertEquals(State.WITH_LADDER, reported.step("what-next").state());
-      assertEquals(1, reported.stands().findings().size());
+      assertEquals(1, reported.assessment().findings().size());
     }
 
     @Test
-    void has_effect_and_is_marked_when_no_meeting_is_told() {
-      Story reported =
+    void has_effect_and_is_flagged_when_no_meeting_is_given() {
+      CaseScenario reported =
           up.on("Thu 12 Mar 2026 9:00")
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .reports(at("Wed 11 Mar 2026 16:00"), settles("review"));
 
       assertEquals(State.MET, reported.step("what-next").state());
       assertTrue(
-          reported.marked(Mark.Kind.NOTE).stream()
+          reported.flagged(EntryFlag.Kind.NOTE).stream()
               .anyMatch(says -> says.startsWith("Reported by the business unit, without")));
     }
 
     @Test
     void is_adopted_by_a_quorate_meeting() {
-      Story reported = inquorate();
-      Happening adopting = adopting(reported.last().place());
-      Story adopted = reported.by(People.MANAGER).does(adopting);
+      CaseScenario reported = inquorate();
+      JournalEvent adopting = adopting(reported.last().place());
+      CaseScenario adopted = reported.by(PeopleFixtures.MANAGER).does(adopting);
 
       assertEquals(State.MET, adopted.step("what-next").state());
-      assertEquals(List.of(), adopted.stands().findings());
+      assertEquals(List.of(), adopted.assessment().findings());
       assertEquals(
           List.of("There is no report without effect of this same decision at that place."),
-          Story.says(up.by(People.MANAGER).isRefused(adopting)));
+          CaseScenario.messages(up.by(PeopleFixtures.MANAGER).isRefused(adopting)));
     }
 
-    private Story inquorate() {
+    private CaseScenario inquorate() {
       return up.on("Thu 12 Mar 2026 9:00")
-          .by(People.MANAGER)
+          .by(PeopleFixtures.MANAGER)
           .reports(at("Wed 11 Mar 2026 16:00"), settles("review", withoutThePolice()));
     }
 
-    private static Happening adopting(long place) {
-      return new Happening.DisagreementSettled(
+    private static JournalEvent adopting(long place) {
+      return new JournalEvent.DisagreementSettled(
           "r1",
           "what-next",
           "review",
@@ -305,7 +320,8 @@ class SettledAtAMeetingTest {
       assertEquals("the Board", up.due("what-next", "NS-H-07").owesName());
       assertEquals("body:board", up.due("what-next", "NS-H-07").owes());
       assertEquals(
-          "the Review Panel", Story.referred().returned().due("what-next", "NS-H-07").owesName());
+          "the Review Panel",
+          CaseScenario.referred().returned().due("what-next", "NS-H-07").owesName());
     }
   }
 
@@ -313,8 +329,8 @@ class SettledAtAMeetingTest {
   class Is_planned {
     @Test
     void for_a_meeting_of_that_body() {
-      assertTrue(up.by(People.MANAGER).does(planned("board")).last().effective());
-      assertTrue(up.by(People.CHIEF).does(planned("board")).last().effective());
+      assertTrue(up.by(PeopleFixtures.MANAGER).does(planned("board")).last().effective());
+      assertTrue(up.by(PeopleFixtures.CHIEF).does(planned("board")).last().effective());
     }
 
     @Test
@@ -323,15 +339,15 @@ class SettledAtAMeetingTest {
           List.of(
               "Those who decide “What happens next” disagreed, so it now lies with the Board.",
               "“What happens next” is with the Board, not with this meeting."),
-          Story.says(up.by(People.MANAGER).isRefused(planned("executive"))));
-      assertEquals(1, up.by(People.MANAGER).isRefused(planned("panel")).size());
+          CaseScenario.messages(up.by(PeopleFixtures.MANAGER).isRefused(planned("executive"))));
+      assertEquals(1, up.by(PeopleFixtures.MANAGER).isRefused(planned("panel")).size());
     }
 
     @Test
     void by_its_members_or_the_business_unit() {
       assertEquals(
           List.of("The agenda is set by the business unit or by a member of the body."),
-          Story.says(up.by(People.DIRECTOR).isRefused(planned("board"))));
+          CaseScenario.messages(up.by(PeopleFixtures.DIRECTOR).isRefused(planned("board"))));
     }
 
     @Test
@@ -346,83 +362,97 @@ class SettledAtAMeetingTest {
   }
 
   @Nested
-  class Goes_up_further {
+  class Is_escalated_further {
     @Test
-    void when_a_quorate_meeting_lets_it_whatever_was_voted() {
-      Story higher = up.by(People.MANAGER).does(goesUp(2, quorate()));
+    void by_a_quorate_meeting_whatever_the_vote() {
+      CaseScenario higher = up.by(PeopleFixtures.MANAGER).does(escalates(2, quorate()));
 
-      assertEquals(quorate(), higher.last().what().restsOn());
-      assertTrue(higher.by(People.MANAGER).does(settles("review", executive())).last().effective());
+      assertEquals(quorate(), higher.last().what().basedOnSitting());
+      assertTrue(
+          higher
+              .by(PeopleFixtures.MANAGER)
+              .does(settles("review", executive()))
+              .last()
+              .effective());
     }
 
     @Test
     void not_from_an_inquorate_meeting() {
       assertEquals(
           List.of("NS-C-02"),
-          rules(up.by(People.MANAGER).isRefused(goesUp(2, withoutThePolice()))));
+          rules(up.by(PeopleFixtures.MANAGER).isRefused(escalates(2, withoutThePolice()))));
     }
 
     @Test
-    void not_because_one_of_its_members_lets_it() {
+    void not_by_a_single_member() {
       assertEquals(
           List.of("“What happens next” is with the Board, which lets it go up at a meeting."),
-          Story.says(up.by(People.COMMISSIONER).isRefused(goesUp(2, Optional.empty()))));
+          CaseScenario.messages(
+              up.by(PeopleFixtures.COMMISSIONER).isRefused(escalates(2, Optional.empty()))));
     }
 
     @Test
-    void by_those_who_disagree_once_it_has_had_its_time() {
-      Story later = up.on("Thu 19 Mar 2026 9:00");
+    void by_those_who_disagree_once_its_deadline_has_passed() {
+      CaseScenario later = up.on("Thu 19 Mar 2026 9:00");
 
-      assertEquals(1, up.by(People.DIRECTOR).isRefused(goesUp(2, Optional.empty())).size());
-      assertTrue(later.by(People.DIRECTOR).does(goesUp(2, Optional.empty())).last().effective());
+      assertEquals(
+          1, up.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2, Optional.empty())).size());
+      assertTrue(
+          later
+              .by(PeopleFixtures.DIRECTOR)
+              .does(escalates(2, Optional.empty()))
+              .last()
+              .effective());
     }
 
     @Test
-    void early_on_the_word_of_the_business_unit_only_with_the_meeting_that_let_it() {
-      Story later = up.on("Thu 12 Mar 2026 9:00");
+    void early_by_the_business_unit_only_with_the_meeting_that_escalated_it() {
+      CaseScenario later = up.on("Thu 12 Mar 2026 9:00");
 
       assertFalse(
           later
-              .by(People.MANAGER)
-              .reports(at("Wed 11 Mar 2026 16:00"), goesUp(2, Optional.empty()))
+              .by(PeopleFixtures.MANAGER)
+              .reports(at("Wed 11 Mar 2026 16:00"), escalates(2, Optional.empty()))
               .last()
               .effective());
       assertTrue(
           later
-              .by(People.MANAGER)
-              .reports(at("Wed 11 Mar 2026 16:00"), goesUp(2, quorate()))
+              .by(PeopleFixtures.MANAGER)
+              .reports(at("Wed 11 Mar 2026 16:00"), escalates(2, quorate()))
               .last()
               .effective());
     }
 
     @Test
     void to_the_holder_of_a_post_who_settles_it_without_a_meeting() {
-      Story last =
-          up.by(People.MANAGER)
-              .does(goesUp(2, quorate()))
-              .by(People.MANAGER)
-              .does(goesUp(3, executive()));
+      CaseScenario last =
+          up.by(PeopleFixtures.MANAGER)
+              .does(escalates(2, quorate()))
+              .by(PeopleFixtures.MANAGER)
+              .does(escalates(3, executive()));
 
       assertEquals(
           List.of("“What happens next” is with the Chief Constable, not with this meeting."),
-          Story.says(last.by(People.COMMISSIONER).isRefused(settles("review", executive()))));
-      assertTrue(last.by(People.COMMISSIONER).does(settles("review")).last().effective());
+          CaseScenario.messages(
+              last.by(PeopleFixtures.COMMISSIONER).isRefused(settles("review", executive()))));
+      assertTrue(last.by(PeopleFixtures.COMMISSIONER).does(settles("review")).last().effective());
     }
   }
 
   @Nested
   class Whose_meeting_was_recorded_wrongly {
-    private final Story settled = up.by(People.MANAGER).does(settles("review", quorate()));
-    private final Story corrected =
+    private final CaseScenario settled =
+        up.by(PeopleFixtures.MANAGER).does(settles("review", quorate()));
+    private final CaseScenario corrected =
         settled
-            .by(People.MANAGER)
+            .by(PeopleFixtures.MANAGER)
             .does(
-                new Happening.AttendanceCorrected(
+                new JournalEvent.AttendanceCorrected(
                     "r1", "what-next", "board", "m1", "i1", withoutThePolice().orElseThrow()));
 
     @Test
-    void is_to_be_looked_at_again() {
-      Assessment.Attention finding = corrected.stands().findings().get(0);
+    void needs_to_be_reconsidered() {
+      Assessment.Attention finding = corrected.assessment().findings().get(0);
 
       assertEquals(settled.last().place(), finding.place());
       assertTrue(finding.reason().says().contains("Board: Not quorate"), finding.reason().says());
@@ -437,23 +467,25 @@ class SettledAtAMeetingTest {
           corrected.offer(Offer.Act.SETTLE_DISAGREEMENT, "what-next").orElseThrow().label());
       assertEquals(
           List.of("The disagreement on “What happens next” was settled by the Board."),
-          Story.says(corrected.by(People.MANAGER).isRefused(decides("exercise", fullPanel()))));
-      assertTrue(corrected.by(People.MANAGER).does(planned("board")).last().effective());
-      assertEquals(1, corrected.by(People.MANAGER).isRefused(disagree()).size());
+          CaseScenario.messages(
+              corrected.by(PeopleFixtures.MANAGER).isRefused(decides("exercise", fullPanel()))));
+      assertTrue(corrected.by(PeopleFixtures.MANAGER).does(planned("board")).last().effective());
+      assertEquals(1, corrected.by(PeopleFixtures.MANAGER).isRefused(disagree()).size());
 
-      Story again = corrected.by(People.MANAGER).does(settles("exercise", quorate()));
+      CaseScenario again =
+          corrected.by(PeopleFixtures.MANAGER).does(settles("exercise", quorate()));
       assertEquals(Optional.of("exercise"), again.step("what-next").outcome());
-      assertEquals(List.of(), again.stands().findings());
+      assertEquals(List.of(), again.assessment().findings());
     }
   }
 
   @Test
-  void was_settled_without_a_meeting_in_older_entries_which_stand() {
-    Story before = up.by(People.MANAGER).does(settles("review", quorate()));
-    List<org.candour.journal.Entry> older = new ArrayList<>(before.caseFile().journal());
-    org.candour.journal.Entry last = older.remove(older.size() - 1);
+  void stays_settled_in_older_entries_that_have_no_meeting() {
+    CaseScenario before = up.by(PeopleFixtures.MANAGER).does(settles("review", quorate()));
+    List<org.candour.journal.JournalEntry> older = new ArrayList<>(before.caseFile().journal());
+    org.candour.journal.JournalEntry last = older.remove(older.size() - 1);
     older.add(
-        new org.candour.journal.Entry(
+        new org.candour.journal.JournalEntry(
             last.subject(), last.place(), last.stamp(), settles("review"), last.verdict()));
     CaseFile caseFile =
         new CaseFile(
@@ -462,9 +494,9 @@ class SettledAtAMeetingTest {
             before.caseFile().frameworks(),
             before.caseFile().calendar(),
             before.caseFile().appointments());
-    Story story = new Story(caseFile, before.now(), Optional.empty());
+    CaseScenario story = new CaseScenario(caseFile, before.now(), Optional.empty());
 
     assertEquals(State.MET, story.step("what-next").state());
-    assertEquals(List.of(), story.stands().findings());
+    assertEquals(List.of(), story.assessment().findings());
   }
 }

@@ -1,10 +1,10 @@
 package org.candour.engine;
 
 import static org.candour.body.AttendanceClass.MEMBER;
-import static org.candour.engine.Dates.at;
-import static org.candour.engine.Sessions.arrives;
-import static org.candour.engine.Sessions.called;
-import static org.candour.engine.Sessions.listed;
+import static org.candour.engine.MeetingScenario.arrives;
+import static org.candour.engine.MeetingScenario.called;
+import static org.candour.engine.MeetingScenario.listed;
+import static org.candour.engine.TestDates.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,10 +13,10 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.body.Programme;
+import org.candour.body.MeetingProgramme;
 import org.candour.criteria.Value;
 import org.candour.engine.meetings.DutyHistory;
-import org.candour.journal.Happening;
+import org.candour.journal.JournalEvent;
 import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -24,28 +24,29 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A meeting can decide once it begins, and can be rescheduled or cancelled until then")
 class TimeOfAMeetingTest {
-  private static final Happening CONCLUDED = new Happening.ItemConcluded("m1", "baby", "review");
-  private final Sessions ahead =
-      Sessions.of("panel")
-          .by(People.MANAGER)
+  private static final JournalEvent CONCLUDED =
+      new JournalEvent.ItemConcluded("m1", "baby", "review");
+  private final MeetingScenario ahead =
+      MeetingScenario.of("panel")
+          .by(PeopleFixtures.MANAGER)
           .records(called("m1", "Wed 11 Mar 2026 14:00"))
-          .by(People.MANAGER)
+          .by(PeopleFixtures.MANAGER)
           .records(listed("baby"));
 
-  private static Happening moved(String starts) {
-    return new Happening.MeetingMoved("m1", at(starts));
+  private static JournalEvent moved(String starts) {
+    return new JournalEvent.MeetingMoved("m1", at(starts));
   }
 
-  private static Happening off(String reason) {
-    return new Happening.MeetingCalledOff("m1", Map.of("reason", new Value.Text(reason)));
+  private static JournalEvent cancelled(String reason) {
+    return new JournalEvent.MeetingCalledOff("m1", Map.of("reason", new Value.Text(reason)));
   }
 
-  private static List<LocalDate> meetings(Sessions sessions, String today) {
+  private static List<LocalDate> meetings(MeetingScenario sessions, String today) {
     return DutyHistory.in("panel", sessions.bodyFile().journal(), at(today).day())
         .meetings()
         .getOrDefault("panel", List.of())
         .stream()
-        .map(Programme.Held::day)
+        .map(MeetingProgramme.Held::day)
         .toList();
   }
 
@@ -53,19 +54,19 @@ class TimeOfAMeetingTest {
   class Nothing_is_decided {
     @Test
     void a_minute_before_it_begins() {
-      Sessions early = ahead.on("Wed 11 Mar 2026 13:59").with(People.DIRECTOR);
-      List<Reason> refused = early.by(People.MANAGER).isRefused(CONCLUDED);
+      MeetingScenario early = ahead.on("Wed 11 Mar 2026 13:59").with(PeopleFixtures.DIRECTOR);
+      List<Reason> refused = early.by(PeopleFixtures.MANAGER).isRefused(CONCLUDED);
 
       assertEquals(
           List.of(
               "This meeting is set for 11 March 2026 at 2pm, so it cannot have settled anything"
                   + " before."),
-          Story.says(refused));
+          CaseScenario.messages(refused));
       assertTrue(refused.get(0).remedy().orElse("").contains("move the meeting"));
       assertTrue(
           early
               .on("Wed 11 Mar 2026 14:00")
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .records(CONCLUDED)
               .last()
               .effective());
@@ -73,40 +74,46 @@ class TimeOfAMeetingTest {
 
     @Test
     void at_a_time_that_a_report_names_before_it_began() {
-      Sessions later = ahead.on("Wed 11 Mar 2026 16:00");
+      MeetingScenario later = ahead.on("Wed 11 Mar 2026 16:00");
 
       assertEquals(
           1,
           later
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .isRefusedToReport(at("Wed 11 Mar 2026 13:00"), CONCLUDED)
               .size());
       assertTrue(
           later
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .reports(at("Wed 11 Mar 2026 15:00"), CONCLUDED)
               .last()
               .effective());
     }
 
     @Test
-    void by_people_who_are_said_to_have_come_days_ahead() {
+    void by_people_recorded_as_arriving_days_early() {
       assertEquals(
           List.of("This meeting is on 11 March 2026, so nobody can have come to it yet."),
-          Story.says(ahead.by(People.MANAGER).isRefused(arrives(People.NURSE, MEMBER))));
+          CaseScenario.messages(
+              ahead.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER))));
     }
   }
 
   @Nested
   class Moved {
-    private final Sessions later = ahead.by(People.NURSE).records(moved("Thu 12 Mar 2026 10:00"));
+    private final MeetingScenario later =
+        ahead.by(PeopleFixtures.NURSE).records(moved("Thu 12 Mar 2026 10:00"));
 
     @Test
     void it_is_at_the_time_set_last() {
-      assertEquals(at("Thu 12 Mar 2026 10:00"), later.stands().startsAt());
+      assertEquals(at("Thu 12 Mar 2026 10:00"), later.status().startsAt());
       assertEquals(
           at("Fri 13 Mar 2026 10:00"),
-          later.by(People.MANAGER).records(moved("Fri 13 Mar 2026 10:00")).stands().startsAt());
+          later
+              .by(PeopleFixtures.MANAGER)
+              .records(moved("Fri 13 Mar 2026 10:00"))
+              .status()
+              .startsAt());
     }
 
     @Test
@@ -116,88 +123,105 @@ class TimeOfAMeetingTest {
     }
 
     @Test
-    void it_may_be_until_people_came_and_it_began() {
-      Sessions there = ahead.on("Wed 11 Mar 2026 13:50").with(People.NURSE);
+    void is_allowed_until_people_have_arrived_and_it_has_begun() {
+      MeetingScenario meetingScenario =
+          ahead.on("Wed 11 Mar 2026 13:50").with(PeopleFixtures.NURSE);
 
       assertEquals(
           List.of("People are recorded as having come, so it is not on another day."),
-          Story.says(there.by(People.MANAGER).isRefused(moved("Thu 12 Mar 2026 10:00"))));
+          CaseScenario.messages(
+              meetingScenario
+                  .by(PeopleFixtures.MANAGER)
+                  .isRefused(moved("Thu 12 Mar 2026 10:00"))));
       assertEquals(
           at("Wed 11 Mar 2026 13:45"),
-          there.by(People.MANAGER).records(moved("Wed 11 Mar 2026 13:45")).stands().startsAt());
+          meetingScenario
+              .by(PeopleFixtures.MANAGER)
+              .records(moved("Wed 11 Mar 2026 13:45"))
+              .status()
+              .startsAt());
       assertEquals(
           List.of(
               "This meeting has begun and people are recorded as having come, so it can no longer"
                   + " be moved."),
-          Story.says(
-              there
+          CaseScenario.messages(
+              meetingScenario
                   .on("Wed 11 Mar 2026 14:00")
-                  .by(People.MANAGER)
+                  .by(PeopleFixtures.MANAGER)
                   .isRefused(moved("Thu 12 Mar 2026 10:00"))));
       assertTrue(
           ahead
               .on("Thu 12 Mar 2026 9:00")
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .records(moved("Fri 13 Mar 2026 10:00"))
               .last()
               .effective());
     }
 
     @Test
-    void it_is_not_once_something_was_decided() {
-      Sessions decided = ahead.on("Wed 11 Mar 2026 14:00").by(People.MANAGER).records(CONCLUDED);
+    void is_refused_once_something_was_decided() {
+      MeetingScenario decided =
+          ahead.on("Wed 11 Mar 2026 14:00").by(PeopleFixtures.MANAGER).records(CONCLUDED);
 
       assertEquals(
           List.of("Something was decided at this meeting, so it can no longer be moved."),
-          Story.says(decided.by(People.MANAGER).isRefused(moved("Thu 12 Mar 2026 10:00"))));
+          CaseScenario.messages(
+              decided.by(PeopleFixtures.MANAGER).isRefused(moved("Thu 12 Mar 2026 10:00"))));
       assertEquals(
           List.of("Something was decided at this meeting, so it can no longer be called off."),
-          Story.says(decided.by(People.MANAGER).isRefused(off("Nobody can come."))));
+          CaseScenario.messages(
+              decided.by(PeopleFixtures.MANAGER).isRefused(cancelled("Nobody can come."))));
     }
 
     @Test
-    void it_is_by_those_who_keep_its_meetings_and_to_another_time() {
-      assertEquals(1, ahead.by(People.OFFICER).isRefused(moved("Thu 12 Mar 2026 10:00")).size());
+    void needs_a_meeting_recorder_and_a_different_time() {
+      assertEquals(
+          1, ahead.by(PeopleFixtures.OFFICER).isRefused(moved("Thu 12 Mar 2026 10:00")).size());
       assertEquals(
           List.of("The meeting is set for that time already."),
-          Story.says(ahead.by(People.MANAGER).isRefused(moved("Wed 11 Mar 2026 14:00"))));
-      assertEquals(1, ahead.by(People.MANAGER).isRefused(moved("Mon 6 Mar 1950 14:00")).size());
+          CaseScenario.messages(
+              ahead.by(PeopleFixtures.MANAGER).isRefused(moved("Wed 11 Mar 2026 14:00"))));
+      assertEquals(
+          1, ahead.by(PeopleFixtures.MANAGER).isRefused(moved("Mon 6 Mar 1950 14:00")).size());
     }
   }
 
   @Nested
   class Called_off {
-    private final Sessions not = ahead.by(People.MANAGER).records(off("Nobody can come."));
+    private final MeetingScenario not =
+        ahead.by(PeopleFixtures.MANAGER).records(cancelled("Nobody can come."));
 
     @Test
-    void it_stays_readable_and_takes_nothing_more() {
-      assertTrue(not.stands().calledOff());
-      assertFalse(ahead.stands().calledOff());
-      for (Happening more :
-          List.of(listed("school"), moved("Thu 12 Mar 2026 10:00"), off("Again."), CONCLUDED)) {
+    void it_stays_readable_and_accepts_no_more_entries() {
+      assertTrue(not.status().calledOff());
+      assertFalse(ahead.status().calledOff());
+      for (JournalEvent more :
+          List.of(
+              listed("school"), moved("Thu 12 Mar 2026 10:00"), cancelled("Again."), CONCLUDED)) {
         assertEquals(
             List.of("This meeting was called off."),
-            Story.says(not.on("Wed 11 Mar 2026 14:00").by(People.MANAGER).isRefused(more)));
+            CaseScenario.messages(
+                not.on("Wed 11 Mar 2026 14:00").by(PeopleFixtures.MANAGER).isRefused(more)));
       }
     }
 
     @Test
-    void it_counts_as_neither_set_nor_held() {
-      Sessions came = ahead.on("Wed 11 Mar 2026 13:50").with(People.NURSE);
+    void it_counts_as_neither_scheduled_nor_held() {
+      MeetingScenario came = ahead.on("Wed 11 Mar 2026 13:50").with(PeopleFixtures.NURSE);
 
       assertEquals(List.of(), meetings(not, "Tue 10 Mar 2026 9:00"));
       assertEquals(
           List.of(),
           meetings(
-              came.by(People.MANAGER).records(off("The room is flooded.")),
+              came.by(PeopleFixtures.MANAGER).records(cancelled("The room is flooded.")),
               "Thu 12 Mar 2026 9:00"));
     }
 
     @Test
-    void it_is_for_a_reason() {
-      List<Reason> refused = ahead.by(People.MANAGER).isRefused(off(" "));
+    void it_needs_a_reason() {
+      List<Reason> refused = ahead.by(PeopleFixtures.MANAGER).isRefused(cancelled(" "));
 
-      assertEquals(List.of("Say why the meeting is not held."), Story.says(refused));
+      assertEquals(List.of("Say why the meeting is not held."), CaseScenario.messages(refused));
       assertEquals(Optional.of("reason"), refused.get(0).field());
     }
   }

@@ -2,24 +2,24 @@ package org.candour.engine;
 
 import static org.candour.body.AttendanceClass.INVITEE;
 import static org.candour.body.AttendanceClass.MEMBER;
-import static org.candour.engine.Dates.at;
-import static org.candour.engine.Dates.on;
-import static org.candour.engine.Sessions.arrives;
-import static org.candour.engine.Sessions.leaves;
-import static org.candour.engine.Sessions.standsAside;
-import static org.candour.engine.Sessions.takesTheChair;
-import static org.candour.engine.Story.chairedBy;
-import static org.candour.engine.Story.decides;
-import static org.candour.engine.Story.fullPanel;
+import static org.candour.engine.CaseScenario.chairedBy;
+import static org.candour.engine.CaseScenario.decides;
+import static org.candour.engine.CaseScenario.fullPanel;
+import static org.candour.engine.MeetingScenario.arrives;
+import static org.candour.engine.MeetingScenario.leaves;
+import static org.candour.engine.MeetingScenario.standsAside;
+import static org.candour.engine.MeetingScenario.takesTheChair;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.progress.StepStanding;
-import org.candour.journal.Happening;
-import org.candour.journal.Mark;
+import org.candour.engine.progress.StepStatus;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
 import org.candour.journal.Sitting;
 import org.candour.quorum.vote.Ballot;
 import org.candour.rule.Enforcement;
@@ -31,26 +31,27 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A panel decides under the chair that the framework names for the case")
 class WhoChairsTest {
   private static final Sitting UNCHAIRED =
-      Story.sitting("panel", fullPanel().present(), Ballot.AYE);
+      CaseScenario.sitting("panel", fullPanel().present(), Ballot.AYE);
 
-  private static Story ready(Story begun) {
+  private static CaseScenario ready(CaseScenario begun) {
     return begun.returned().on("Wed 11 Mar 2026 14:00");
   }
 
   @Nested
   class A_decision {
-    private final Story living = ready(Story.referred());
-    private final Story death = ready(Story.referredAfterADeath());
+    private final CaseScenario living = ready(CaseScenario.referred());
+    private final CaseScenario death = ready(CaseScenario.referredAfterADeath());
 
     @Test
-    void is_refused_while_nobody_is_recorded_as_chairing() {
-      List<Reason> refused = living.by(People.MANAGER).isRefused(decides("review", UNCHAIRED));
+    void is_refused_while_no_chair_is_recorded() {
+      List<Reason> refused =
+          living.by(PeopleFixtures.MANAGER).isRefused(decides("review", UNCHAIRED));
 
       assertEquals(
           List.of(
               "Review Panel: Nobody is recorded as chairing this meeting. The chair for this case"
                   + " is the Director of Children's Services."),
-          Story.says(refused));
+          CaseScenario.messages(refused));
       assertEquals(Optional.of(Northshire.CHAIR), refused.get(0).rule());
       assertEquals(Optional.of("chair"), refused.get(0).field());
     }
@@ -61,35 +62,39 @@ class WhoChairsTest {
           List.of(
               "Review Panel: Member for icb may not take the chair. The chair for this case is the"
                   + " Director of Children's Services."),
-          Story.says(
+          CaseScenario.messages(
               living
-                  .by(People.MANAGER)
-                  .isRefused(decides("review", chairedBy(People.NURSE, fullPanel())))));
+                  .by(PeopleFixtures.MANAGER)
+                  .isRefused(decides("review", chairedBy(PeopleFixtures.NURSE, fullPanel())))));
     }
 
     @Test
-    void goes_by_the_facts_of_its_case() {
-      Sitting police = chairedBy(People.INSPECTOR, fullPanel());
+    void uses_the_facts_of_its_case() {
+      Sitting police = chairedBy(PeopleFixtures.INSPECTOR, fullPanel());
 
-      assertEquals(1, living.by(People.MANAGER).isRefused(decides("review", police)).size());
-      assertEquals(1, death.by(People.MANAGER).isRefused(decides("review", fullPanel())).size());
-      assertTrue(death.by(People.MANAGER).does(decides("review", police)).last().effective());
+      assertEquals(
+          1, living.by(PeopleFixtures.MANAGER).isRefused(decides("review", police)).size());
+      assertEquals(
+          1, death.by(PeopleFixtures.MANAGER).isRefused(decides("review", fullPanel())).size());
+      assertTrue(
+          death.by(PeopleFixtures.MANAGER).does(decides("review", police)).last().effective());
     }
 
     @Test
-    void is_not_chaired_by_somebody_who_stands_aside() {
+    void is_not_chaired_by_a_person_who_stands_aside() {
       Sitting aside =
           chairedBy(
-              People.DIRECTOR,
-              Story.sitting(
+              PeopleFixtures.DIRECTOR,
+              CaseScenario.sitting(
                   "panel",
                   fullPanel().present().stream()
-                      .filter(a -> !a.person().equals(People.DIRECTOR))
+                      .filter(a -> !a.person().equals(PeopleFixtures.DIRECTOR))
                       .toList(),
                   Ballot.AYE));
 
       assertTrue(
-          Story.says(living.by(People.MANAGER).isRefused(decides("review", aside)))
+          CaseScenario.messages(
+                  living.by(PeopleFixtures.MANAGER).isRefused(decides("review", aside)))
               .contains(
                   "Review Panel: Whoever is in the chair has an interest in this item, so they do"
                       + " not chair it. The chair for this case is the Director of Children's"
@@ -97,28 +102,31 @@ class WhoChairsTest {
     }
 
     @Test
-    void that_was_taken_elsewhere_under_nobody_is_a_breach_without_effect() {
-      Story reported =
-          living.by(People.MANAGER).reports(on("Tue 10 Mar 2026"), decides("review", UNCHAIRED));
+    void taken_elsewhere_without_a_chair_is_a_breach_without_effect() {
+      CaseScenario reported =
+          living
+              .by(PeopleFixtures.MANAGER)
+              .reports(on("Tue 10 Mar 2026"), decides("review", UNCHAIRED));
 
       assertFalse(reported.last().effective());
-      assertEquals(1, reported.marked(Mark.Kind.BREACH).size());
-      assertEquals(StepStanding.State.OPEN, reported.step("what-next").state());
+      assertEquals(1, reported.flagged(EntryFlag.Kind.BREACH).size());
+      assertEquals(StepStatus.State.OPEN, reported.step("what-next").state());
     }
 
     @Test
-    void is_marked_and_stands_where_the_rule_only_reminds_or_warns() {
+    void is_flagged_but_valid_if_the_rule_only_reminds_or_warns() {
       for (Enforcement level : List.of(Enforcement.REMIND, Enforcement.WARN)) {
-        Story blank = Story.blank(Northshire.chairing(level), "Mon 2 Mar 2026 9:00");
-        Story decided =
-            ready(Story.referred(blank, false))
-                .by(People.MANAGER)
+        CaseScenario blank =
+            CaseScenario.blank(Northshire.withChairEnforcement(level), "Mon 2 Mar 2026 9:00");
+        CaseScenario decided =
+            ready(CaseScenario.referred(blank, false))
+                .by(PeopleFixtures.MANAGER)
                 .does(decides("review", UNCHAIRED));
 
         assertTrue(decided.last().effective());
         assertTrue(
             decided
-                .marked(Mark.Kind.NOTE)
+                .flagged(EntryFlag.Kind.NOTE)
                 .contains(
                     "Review Panel: Nobody is recorded as chairing this meeting. The chair for this"
                         + " case is the Director of Children's Services."));
@@ -126,119 +134,136 @@ class WhoChairsTest {
     }
 
     @Test
-    void has_to_be_looked_at_again_when_it_turns_out_that_the_chair_was_not_there() {
-      Story decided = living.by(People.MANAGER).does(decides("review", fullPanel()));
-      Story corrected =
+    void needs_attention_if_the_chair_turns_out_to_have_been_absent() {
+      CaseScenario decided = living.by(PeopleFixtures.MANAGER).does(decides("review", fullPanel()));
+      CaseScenario corrected =
           decided
-              .by(People.MANAGER)
+              .by(PeopleFixtures.MANAGER)
               .does(
-                  new Happening.AttendanceCorrected(
+                  new JournalEvent.AttendanceCorrected(
                       "r1", "what-next", "panel", "m1", "i1", UNCHAIRED));
 
-      assertEquals(List.of(), decided.stands().findings());
+      assertEquals(List.of(), decided.assessment().findings());
       assertTrue(
-          corrected.stands().findings().get(0).reason().says().contains("Nobody is recorded"));
+          corrected.assessment().findings().get(0).reason().says().contains("Nobody is recorded"));
     }
   }
 
   @Nested
   class The_chair_of_a_meeting {
-    private final Sessions full =
-        Sessions.ofThePanel().with(People.DIRECTOR, People.INSPECTOR, People.NURSE);
-    private final Sessions chaired =
-        full.by(People.MANAGER).records(takesTheChair(People.DIRECTOR));
+    private final MeetingScenario full =
+        MeetingScenario.ofThePanel()
+            .with(PeopleFixtures.DIRECTOR, PeopleFixtures.INSPECTOR, PeopleFixtures.NURSE);
+    private final MeetingScenario chaired =
+        full.by(PeopleFixtures.MANAGER).records(takesTheChair(PeopleFixtures.DIRECTOR));
 
     @Test
-    void is_whoever_took_it_last() {
-      assertEquals(Optional.empty(), full.stands().chair());
-      assertEquals(Optional.of(People.DIRECTOR), chaired.stands().chair());
+    void is_the_person_who_took_it_last() {
+      assertEquals(Optional.empty(), full.status().chair());
+      assertEquals(Optional.of(PeopleFixtures.DIRECTOR), chaired.status().chair());
       assertEquals(
-          Optional.of(People.INSPECTOR),
-          chaired.by(People.MANAGER).records(takesTheChair(People.INSPECTOR)).stands().chair());
-      assertEquals(Optional.of(People.DIRECTOR), chaired.item("school").sitting().chair());
+          Optional.of(PeopleFixtures.INSPECTOR),
+          chaired
+              .by(PeopleFixtures.MANAGER)
+              .records(takesTheChair(PeopleFixtures.INSPECTOR))
+              .status()
+              .chair());
+      assertEquals(Optional.of(PeopleFixtures.DIRECTOR), chaired.item("school").sitting().chair());
     }
 
     @Test
     void is_empty_while_they_are_away() {
-      Sessions left = chaired.by(People.MANAGER).records(leaves(People.DIRECTOR));
+      MeetingScenario left =
+          chaired.by(PeopleFixtures.MANAGER).records(leaves(PeopleFixtures.DIRECTOR));
 
-      assertEquals(Optional.empty(), left.stands().chair());
+      assertEquals(Optional.empty(), left.status().chair());
       assertEquals(
-          Optional.of(People.DIRECTOR),
-          left.by(People.MANAGER).records(arrives(People.DIRECTOR, MEMBER)).stands().chair());
+          Optional.of(PeopleFixtures.DIRECTOR),
+          left.by(PeopleFixtures.MANAGER)
+              .records(arrives(PeopleFixtures.DIRECTOR, MEMBER))
+              .status()
+              .chair());
     }
 
     @Test
-    void is_judged_item_by_item() {
+    void is_validated_item_by_item() {
       assertEquals(Optional.empty(), chaired.item("school").underChair());
       assertEquals(
           "Review Panel: Director of Children's Services (Northshire Council) may not take the"
               + " chair. The chair for this case is the Detective Chief Inspector, since the child"
               + " died.",
           chaired.item("baby").underChair().orElseThrow().says());
-      assertEquals(List.of(People.DIRECTOR), chaired.item("school").mayChair());
-      assertEquals(List.of(People.INSPECTOR), chaired.item("baby").mayChair());
+      assertEquals(List.of(PeopleFixtures.DIRECTOR), chaired.item("school").mayChair());
+      assertEquals(List.of(PeopleFixtures.INSPECTOR), chaired.item("baby").mayChair());
     }
 
     @Test
     void does_not_chair_an_item_they_stand_aside_from() {
-      Sessions aside = chaired.by(People.DIRECTOR).records(standsAside("school", People.DIRECTOR));
+      MeetingScenario aside =
+          chaired
+              .by(PeopleFixtures.DIRECTOR)
+              .records(standsAside("school", PeopleFixtures.DIRECTOR));
 
       assertTrue(aside.item("school").underChair().isPresent());
-      assertFalse(aside.item("school").mayChair().contains(People.DIRECTOR));
+      assertFalse(aside.item("school").mayChair().contains(PeopleFixtures.DIRECTOR));
     }
 
     @Test
     void may_hold_the_post_that_chairs_and_no_seat() {
-      Sessions invited =
-          Sessions.ofThePanel()
-              .by(People.MANAGER)
-              .records(arrives(People.DIRECTOR, INVITEE))
-              .by(People.MANAGER)
-              .records(takesTheChair(People.DIRECTOR));
+      MeetingScenario invited =
+          MeetingScenario.ofThePanel()
+              .by(PeopleFixtures.MANAGER)
+              .records(arrives(PeopleFixtures.DIRECTOR, INVITEE))
+              .by(PeopleFixtures.MANAGER)
+              .records(takesTheChair(PeopleFixtures.DIRECTOR));
 
       assertEquals(Optional.empty(), invited.item("school").underChair());
     }
 
     @Test
-    void is_taken_by_somebody_who_is_there() {
+    void is_taken_only_by_a_person_who_is_present() {
       assertEquals(
           List.of("That person is not recorded as present at that time."),
-          Story.says(full.by(People.MANAGER).isRefused(takesTheChair(People.HEAD))));
+          CaseScenario.messages(
+              full.by(PeopleFixtures.MANAGER).isRefused(takesTheChair(PeopleFixtures.HEAD))));
     }
 
     @Test
     void counts_by_when_it_was_taken_and_not_by_when_it_was_typed_up() {
-      Sessions typedUp =
+      MeetingScenario typedUp =
           full.on("Wed 11 Mar 2026 16:00")
-              .by(People.MANAGER)
-              .reports(at("Wed 11 Mar 2026 15:00"), takesTheChair(People.INSPECTOR))
-              .by(People.MANAGER)
-              .reports(at("Wed 11 Mar 2026 14:30"), takesTheChair(People.DIRECTOR));
+              .by(PeopleFixtures.MANAGER)
+              .reports(at("Wed 11 Mar 2026 15:00"), takesTheChair(PeopleFixtures.INSPECTOR))
+              .by(PeopleFixtures.MANAGER)
+              .reports(at("Wed 11 Mar 2026 14:30"), takesTheChair(PeopleFixtures.DIRECTOR));
 
-      assertEquals(Optional.empty(), typedUp.stoodAt("Wed 11 Mar 2026 14:29").chair());
-      assertEquals(Optional.of(People.DIRECTOR), typedUp.stoodAt("Wed 11 Mar 2026 14:59").chair());
-      assertEquals(Optional.of(People.INSPECTOR), typedUp.stands().chair());
+      assertEquals(Optional.empty(), typedUp.statusAt("Wed 11 Mar 2026 14:29").chair());
+      assertEquals(
+          Optional.of(PeopleFixtures.DIRECTOR), typedUp.statusAt("Wed 11 Mar 2026 14:59").chair());
+      assertEquals(Optional.of(PeopleFixtures.INSPECTOR), typedUp.status().chair());
     }
 
     @Test
     void that_was_recorded_wrongly_is_withdrawn() {
-      Happening withdrawn = Story.withdraws(chaired.last().place());
+      JournalEvent withdrawn = CaseScenario.withdraws(chaired.last().place());
 
       assertEquals(
-          Optional.empty(), chaired.by(People.MANAGER).records(withdrawn).stands().chair());
+          Optional.empty(), chaired.by(PeopleFixtures.MANAGER).records(withdrawn).status().chair());
     }
   }
 
   @Nested
-  class While_nobody_is_there_who_may_chair {
-    private final Sessions two = Sessions.ofThePanel().with(People.INSPECTOR, People.NURSE);
+  class When_no_eligible_chair_is_present {
+    private final MeetingScenario two =
+        MeetingScenario.ofThePanel().with(PeopleFixtures.INSPECTOR, PeopleFixtures.NURSE);
 
     @Test
     void those_with_a_seat_choose_one_of_them() {
-      Sessions chosen = two.by(People.MANAGER).records(takesTheChair(People.NURSE));
+      MeetingScenario chosen =
+          two.by(PeopleFixtures.MANAGER).records(takesTheChair(PeopleFixtures.NURSE));
 
-      assertEquals(List.of(People.INSPECTOR, People.NURSE), two.item("school").mayChair());
+      assertEquals(
+          List.of(PeopleFixtures.INSPECTOR, PeopleFixtures.NURSE), two.item("school").mayChair());
       assertEquals(
           "The chair for this case is the Director of Children's Services. Nobody who may is taking"
               + " part, so those with a seat choose one of them.",
@@ -248,32 +273,33 @@ class WhoChairsTest {
     }
 
     @Test
-    void nobody_else_chairs_an_item_that_somebody_there_may_chair() {
-      Sessions chosen = two.by(People.MANAGER).records(takesTheChair(People.NURSE));
+    void no_substitute_chairs_an_item_whose_eligible_chair_is_present() {
+      MeetingScenario chosen =
+          two.by(PeopleFixtures.MANAGER).records(takesTheChair(PeopleFixtures.NURSE));
 
-      assertEquals(List.of(People.INSPECTOR), chosen.item("baby").mayChair());
+      assertEquals(List.of(PeopleFixtures.INSPECTOR), chosen.item("baby").mayChair());
       assertTrue(chosen.item("baby").underChair().isPresent());
     }
 
     @Test
     void a_guest_is_not_chosen() {
-      Sessions guest =
-          two.by(People.MANAGER)
-              .records(arrives(People.OFFICER, INVITEE))
-              .by(People.MANAGER)
-              .records(takesTheChair(People.OFFICER));
+      MeetingScenario guest =
+          two.by(PeopleFixtures.MANAGER)
+              .records(arrives(PeopleFixtures.OFFICER, INVITEE))
+              .by(PeopleFixtures.MANAGER)
+              .records(takesTheChair(PeopleFixtures.OFFICER));
 
       assertTrue(guest.item("school").underChair().isPresent());
     }
 
     @Test
-    void it_is_so_too_where_whoever_may_stands_aside() {
-      Sessions aside =
-          two.with(People.DIRECTOR)
-              .by(People.DIRECTOR)
-              .records(standsAside("school", People.DIRECTOR))
-              .by(People.MANAGER)
-              .records(takesTheChair(People.NURSE));
+    void the_same_applies_when_the_eligible_chair_stands_aside() {
+      MeetingScenario aside =
+          two.with(PeopleFixtures.DIRECTOR)
+              .by(PeopleFixtures.DIRECTOR)
+              .records(standsAside("school", PeopleFixtures.DIRECTOR))
+              .by(PeopleFixtures.MANAGER)
+              .records(takesTheChair(PeopleFixtures.NURSE));
 
       assertEquals(Optional.empty(), aside.item("school").underChair());
     }

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A field")
 class LongestTextTest {
-  private static Optional<String> wrong(FieldKind kind, String text) {
+  private static Optional<String> validationError(FieldKind kind, String text) {
     Field field = new Field("name", "Name", Optional.empty(), kind, List.of(), false);
-    return field.wrongWith(new Value.Text(text)).map(Reason::says);
+    return field.validate(new Value.Text(text)).map(Reason::says);
   }
 
   @Nested
@@ -25,14 +25,14 @@ class LongestTextTest {
 
     @Test
     void takes_200_characters_and_no_more() {
-      assertTrue(wrong(FieldKind.TEXT, "é".repeat(200)).isEmpty());
-      assertEquals(asks, wrong(FieldKind.TEXT, "é".repeat(201)));
+      assertTrue(validationError(FieldKind.TEXT, "é".repeat(200)).isEmpty());
+      assertEquals(asks, validationError(FieldKind.TEXT, "é".repeat(201)));
     }
 
     @Test
-    void takes_one_line_and_nothing_that_turns_the_writing_about() {
+    void accepts_one_line_without_bidirectional_controls() {
       for (String text : List.of("a\nb", "a\rb", "a\tb", "a\u0000b", "a\u2028b", "a\u202Eb")) {
-        assertEquals(asks, wrong(FieldKind.TEXT, text), text);
+        assertEquals(asks, validationError(FieldKind.TEXT, text), text);
       }
     }
   }
@@ -44,13 +44,13 @@ class LongestTextTest {
 
     @Test
     void takes_lines_and_20000_characters() {
-      assertTrue(wrong(FieldKind.NARRATIVE, "a\r\n\tb\n" + "x".repeat(19_994)).isEmpty());
-      assertEquals(asks, wrong(FieldKind.NARRATIVE, "x".repeat(20_001)));
+      assertTrue(validationError(FieldKind.NARRATIVE, "a\r\n\tb\n" + "x".repeat(19_994)).isEmpty());
+      assertEquals(asks, validationError(FieldKind.NARRATIVE, "x".repeat(20_001)));
     }
 
     @Test
-    void takes_no_zero_byte() {
-      assertEquals(asks, wrong(FieldKind.NARRATIVE, "a\u0000b"));
+    void rejects_a_nul_character() {
+      assertEquals(asks, validationError(FieldKind.NARRATIVE, "a\u0000b"));
     }
   }
 }

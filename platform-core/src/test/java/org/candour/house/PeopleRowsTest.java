@@ -22,7 +22,7 @@ class PeopleRowsTest {
         .should()
         .callMethodWhere(
             target(owner(type(Store.Appointments.class)))
-                .and(target(nameMatching("know|appoint|change"))))
+                .and(target(nameMatching("upsertPerson|appoint|change"))))
         .because("they are read again only when that journal has a newer entry")
         .check(
             new ClassFileImporter()

@@ -28,8 +28,8 @@ class OwnerTest {
   private static final PersonId SCRUTINEER = new PersonId("sunil-rao");
   private static final PersonId CLERK = new PersonId("clara-dunn");
 
-  private final Owner.Seats seats =
-      new Owner.Seats(
+  private final Owner.ResolutionContext seats =
+      new Owner.ResolutionContext(
           new Register(
               List.of(
                   new Agency("council", "Northshire Council", Set.of("local"), Optional.empty())),
@@ -42,17 +42,17 @@ class OwnerTest {
           Map.of(),
           new Appointments(
               List.of(
-                  holds(SCRUTINEER, new HoldsPost("scrutineer")),
-                  holds(CLERK, new WorksFor("council")))),
+                  appointment(SCRUTINEER, new HoldsPost("scrutineer")),
+                  appointment(CLERK, new WorksFor("council")))),
           Facts.none(),
           Set.of("scrutineer"));
 
-  private static Appointment holds(PersonId person, Holding holding) {
+  private static Appointment appointment(PersonId person, Holding holding) {
     return new Appointment(person, "council", holding, TODAY.minusYears(1), Optional.empty());
   }
 
   @Test
-  void whoever_scrutinises_speaks_for_no_agency_whichever_employs_them() {
+  void the_scrutineer_represents_no_agency_not_even_their_employer() {
     for (Owner agency :
         List.of(new Owner.OfAgency("council", "Council"), new Owner.AgencyTagged("local", "x"))) {
       assertFalse(agency.isHeldBy(SCRUTINEER, TODAY, seats), agency.code());
@@ -62,7 +62,7 @@ class OwnerTest {
   }
 
   @Test
-  void a_post_or_body_is_said_with_its_article_once() {
+  void a_post_or_body_is_named_with_its_article_once() {
     assertEquals("the Chief Nurse", new Owner.HolderOf("nurse", "Chief Nurse").said());
     assertEquals("the Review Panel", new Owner.OfBody("panel", "the Review Panel").said());
     assertEquals("Northshire Police", new Owner.OfAgency("police", "Northshire Police").said());

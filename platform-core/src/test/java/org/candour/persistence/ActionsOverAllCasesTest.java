@@ -1,6 +1,6 @@
 package org.candour.persistence;
 
-import static org.candour.persistence.SaidOfAMeetingLaterTest.done;
+import static org.candour.persistence.LateAttendanceCorrectionTest.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,17 +11,17 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.casework.actions.ActionSearchCriteria;
+import org.candour.casework.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.casework.actions.ActionView;
-import org.candour.casework.actions.ActionsWanted;
-import org.candour.casework.actions.ActionsWanted.Which;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.casework.store.ReadKind;
 import org.candour.criteria.Value;
-import org.candour.journal.Happening.ActionReported.Progress;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
+import org.candour.journal.JournalEvent.ActionReported.Progress;
+import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,9 +32,9 @@ class ActionsOverAllCasesTest {
   private static final LocalDate TODAY = LocalDate.ofInstant(TestStore.NOW, ZoneOffset.UTC);
 
   /** A police case with an action owned by the schools, which have no other involvement. */
-  private record Agreed(Panel panel, String reference) {
+  private record Agreed(PanelFixture panel, String reference) {
     static Agreed on(TestStore db) {
-      Panel panel = Panel.appointed(db);
+      PanelFixture panel = PanelFixture.appointed(db);
       panel.appoint("clerk", "icb", "agency", Optional.empty());
       panel.appoint("teacher", "schools", "agency", Optional.empty());
       panel.appoint("head", "schools", "agency", Optional.empty());
@@ -45,7 +45,7 @@ class ActionsOverAllCasesTest {
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
       String reference =
-          done(panel.casework().cases().refer(panel.who("officer"), referral, Terms.now()))
+          done(panel.casework().cases().refer(panel.who("officer"), referral, CommandOptions.now()))
               .reference();
       Agreed all = new Agreed(panel, reference);
       panel.onCase(
@@ -67,17 +67,19 @@ class ActionsOverAllCasesTest {
       return new Command.AgreeActions.Agreed(what, agency, person, TODAY.plusDays(days));
     }
 
-    List<String> seenBy(String person, ActionsWanted wanted) {
+    List<String> seenBy(String person, ActionSearchCriteria wanted) {
       return panel.casework().actions().list(panel.who(person), wanted, 1).rows().stream()
           .map(view -> view.action().what().words())
           .toList();
     }
 
     /** Returns the actions on this person's work list. */
-    List<Lists.WorkRow> listed(String person) {
-      Lists.Wanted mine = new Lists.Wanted(true, Lists.Wanted.Due.ALL);
-      return panel.casework().lists().work(panel.who(person), mine, 1).due().rows().stream()
-          .filter(row -> row.task().filter(it -> it.kind() == Lists.Task.Kind.ACTION).isPresent())
+    List<ListRows.WorkRow> listed(String person) {
+      ListRows.WorkFilter workFilter = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
+      return panel.casework().lists().work(panel.who(person), workFilter, 1).due().rows().stream()
+          .filter(
+              row ->
+                  row.task().filter(task -> task.kind() == ListRows.Task.Kind.ACTION).isPresent())
           .toList();
     }
 
@@ -97,18 +99,19 @@ class ActionsOverAllCasesTest {
               panel.who(person),
               reference,
               new Command.ReportAction(action, progress, "All teachers know the number."),
-              Terms.now());
+              CommandOptions.now());
     }
   }
 
   @Test
-  void show_to_whoever_owes_one_that_one_alone(TestStore db) {
+  void show_an_owner_only_their_own_action(TestStore db) {
     Agreed all = Agreed.on(db);
-    String theirs = "Ring the police on the same day.";
+    String ownActionText = "Ring the police on the same day.";
     assertEquals(
-        List.of("Answer within an hour.", theirs), all.seenBy("manager", ActionsWanted.open()));
-    assertEquals(List.of(theirs), all.seenBy("teacher", ActionsWanted.open()));
-    assertEquals(List.of(), all.seenBy("clerk", ActionsWanted.open()));
+        List.of("Answer within an hour.", ownActionText),
+        all.seenBy("manager", ActionSearchCriteria.open()));
+    assertEquals(List.of(ownActionText), all.seenBy("teacher", ActionSearchCriteria.open()));
+    assertEquals(List.of(), all.seenBy("clerk", ActionSearchCriteria.open()));
     assertTrue(
         all.panel().casework().cases().view(all.panel().who("teacher"), all.reference()).isEmpty());
     ActionView seen = all.action("teacher", "action-1").orElseThrow();
@@ -116,19 +119,19 @@ class ActionsOverAllCasesTest {
     assertFalse(seen.inCase());
     for (String other : List.of("manager", "officer", "teacher", "clerk", "director")) {
       for (String action : List.of("action-1", "action-2")) {
-        String words = action.equals("action-1") ? theirs : "Answer within an hour.";
+        String words = action.equals("action-1") ? ownActionText : "Answer within an hour.";
         assertEquals(
             all.action(other, action).isPresent(),
-            all.seenBy(other, ActionsWanted.open()).contains(words),
+            all.seenBy(other, ActionSearchCriteria.open()).contains(words),
             other + " " + action);
       }
     }
   }
 
   @Test
-  void stand_on_the_list_of_work_with_what_is_to_be_done(TestStore db) {
+  void appear_on_the_work_list_with_what_is_to_be_done(TestStore db) {
     Agreed all = Agreed.on(db);
-    Lists.WorkRow action = all.listed("teacher").get(0);
+    ListRows.WorkRow action = all.listed("teacher").get(0);
     assertEquals("Ring the police on the same day.", action.stepName());
     assertEquals("Case " + all.reference(), action.title());
     String id = db.get(tx -> tx.cases().byReference(db.here(), all.reference())).orElseThrow().id();
@@ -143,7 +146,7 @@ class ActionsOverAllCasesTest {
   }
 
   @Test
-  void are_reported_on_by_whoever_owes_them_and_then_accepted(TestStore db) {
+  void are_reported_on_by_their_owner_and_then_accepted(TestStore db) {
     Agreed all = Agreed.on(db);
     assertEquals(List.of("action-1"), all.ownOf("teacher"));
     assertEquals(List.of("action-2"), all.ownOf("officer"));
@@ -160,20 +163,39 @@ class ActionsOverAllCasesTest {
     assertEquals(List.of(), all.ownOf("manager"));
     assertEquals(
         List.of("Ring the police on the same day."),
-        all.seenBy("manager", new ActionsWanted("", "", Which.CLOSED, "")));
+        all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.CLOSED, "")));
   }
 
   @Test
-  void are_found_by_agency_type_and_words_and_what_is_read_is_recorded(TestStore db) {
+  void are_searchable_by_agency_type_and_text_and_access_is_logged(TestStore db) {
     Agreed all = Agreed.on(db);
-    assertEquals(1, all.seenBy("manager", new ActionsWanted("police", "", Which.ALL, "")).size());
-    assertEquals(2, all.seenBy("manager", new ActionsWanted("", "rapid", Which.ALL, "")).size());
-    assertEquals(0, all.seenBy("manager", new ActionsWanted("", "other", Which.ALL, "")).size());
-    assertEquals(1, all.seenBy("manager", new ActionsWanted("", "", Which.ALL, "HOUR")).size());
-    assertEquals(2, all.seenBy("manager", new ActionsWanted("", "", Which.ALL, "sooner")).size());
-    assertEquals(0, all.seenBy("teacher", new ActionsWanted("", "", Which.ALL, "sooner")).size());
-    assertEquals(0, all.seenBy("manager", new ActionsWanted("", "", Which.OVERDUE, "")).size());
-    assertEquals(1, all.seenBy("teacher", ActionsWanted.open()).size());
+    assertEquals(
+        1,
+        all.seenBy("manager", new ActionSearchCriteria("police", "", ProgressFilter.ALL, ""))
+            .size());
+    assertEquals(
+        2,
+        all.seenBy("manager", new ActionSearchCriteria("", "rapid", ProgressFilter.ALL, ""))
+            .size());
+    assertEquals(
+        0,
+        all.seenBy("manager", new ActionSearchCriteria("", "other", ProgressFilter.ALL, ""))
+            .size());
+    assertEquals(
+        1,
+        all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.ALL, "HOUR")).size());
+    assertEquals(
+        2,
+        all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.ALL, "sooner"))
+            .size());
+    assertEquals(
+        0,
+        all.seenBy("teacher", new ActionSearchCriteria("", "", ProgressFilter.ALL, "sooner"))
+            .size());
+    assertEquals(
+        0,
+        all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.OVERDUE, "")).size());
+    assertEquals(1, all.seenBy("teacher", ActionSearchCriteria.open()).size());
     String id = db.get(tx -> tx.cases().byReference(db.here(), all.reference())).orElseThrow().id();
     assertTrue(
         db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()

@@ -12,16 +12,16 @@ import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.access.AccessView;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Policies;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.AppointmentRow;
 import org.candour.casework.store.PersonRow;
 import org.candour.criteria.Value;
 import org.candour.engine.Northshire;
 import org.candour.framework.Framework;
-import org.candour.pathway.Access;
+import org.candour.pathway.CaseAccessRules;
 import org.candour.pathway.Owner;
 import org.candour.rule.Enforcement;
 import org.candour.rule.Rule;
@@ -38,7 +38,7 @@ class AnsweredByABodyTest {
   private static Framework answeredByPanel() {
     Rule rule = Northshire.FIRST.bodies().get("panel").quorumRule().orElseThrow();
     return Northshire.having(
-        new Access(
+        new CaseAccessRules(
             List.of(new Owner.OfBody("panel", "Review Panel")),
             Optional.empty(),
             Optional.of(rule.at(Enforcement.REFUSE)),
@@ -50,7 +50,7 @@ class AnsweredByABodyTest {
       TestStore db, String person, String agency, String kind, Optional<String> post) {
     db.run(
         tx -> {
-          tx.appointments().know(db.here(), new PersonRow(new PersonId(person), person));
+          tx.appointments().upsertPerson(db.here(), new PersonRow(new PersonId(person), person));
           tx.appointments()
               .appoint(
                   db.here(),
@@ -67,7 +67,7 @@ class AnsweredByABodyTest {
   }
 
   @Test
-  void opens_it_with_the_last_member_that_is_needed(TestStore db) {
+  void is_granted_when_the_last_required_member_agrees(TestStore db) {
     appoint(db, "manager", "council", "post", Optional.of("manager"));
     appoint(db, "director", "council", "post", Optional.of("director"));
     appoint(db, "inspector", "police", "post", Optional.of("inspector"));
@@ -75,33 +75,43 @@ class AnsweredByABodyTest {
     appoint(db, "clerk", "icb", "agency", Optional.empty());
     Casework casework =
         new Casework(
-            db.store(), new Policies(new InventedTexts(answeredByPanel())), () -> TestStore.NOW);
-    Who clerk = new Who(db.here(), CLERK);
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(answeredByPanel())),
+            () -> TestStore.NOW);
+    TenantUser clerk = new TenantUser(db.here(), CLERK);
     Command.Refer referral =
         new Command.Refer(
             "rapid",
             "council",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
-    Who manager = new Who(db.here(), new PersonId("manager"));
+    TenantUser manager = new TenantUser(db.here(), new PersonId("manager"));
     String reference =
-        AskedCase.done(casework.cases().refer(manager, referral, Terms.now())).reference();
-    AskedCase.done(casework.access().ask(clerk, reference, "A sibling.", Terms.now()));
+        RequestedReturnsFixture.done(
+                casework.cases().refer(manager, referral, CommandOptions.now()))
+            .reference();
+    RequestedReturnsFixture.done(
+        casework.access().requestAccess(clerk, reference, "A sibling.", CommandOptions.now()));
 
     Command.OnAccess give = new Command.GiveAccess(CLERK, UNTIL);
     for (String member : List.of("director", "inspector", "nurse")) {
-      Who who = new Who(db.here(), new PersonId(member));
+      TenantUser who = new TenantUser(db.here(), new PersonId(member));
       AccessView seen = casework.access().view(who, reference).orElseThrow();
       assertEquals(Optional.of("the Review Panel"), seen.together());
       assertEquals(1, seen.waiting().size());
-      assertFalse(casework.access().opens(clerk, reference), "before " + member);
+      assertFalse(casework.access().hasAccess(clerk, reference), "before " + member);
       assertInstanceOf(
-          Outcome.Refused.class, casework.access().on(who, reference, give, Terms.now()));
-      AskedCase.done(
+          Outcome.Refused.class,
+          casework.access().execute(who, reference, give, CommandOptions.now()));
+      RequestedReturnsFixture.done(
           casework
               .access()
-              .on(who, reference, Command.AgreeOnAccess.forTheirPart(give), Terms.now()));
+              .execute(
+                  who,
+                  reference,
+                  Command.AgreeOnAccess.asMemberAgreement(give),
+                  CommandOptions.now()));
     }
-    assertTrue(casework.access().opens(clerk, reference));
+    assertTrue(casework.access().hasAccess(clerk, reference));
   }
 }

@@ -25,11 +25,12 @@ class AppendOnlyTest {
     String subject = db.openCase(db.here());
     db.run(
         tx -> {
-          tx.requests().readBy(db.here(), TestStore.read(TestStore.id(), subject));
-          tx.openings().change(db.here(), new ClosingRow(1, true, TestStore.NOW, TestStore.SAM));
+          tx.requests().logRead(db.here(), TestStore.read(TestStore.id(), subject));
+          tx.provisioning()
+              .recordClosing(db.here(), new ClosingRow(1, true, TestStore.NOW, TestStore.SAM));
         });
-    db.refusedBefore(subject, "quorum");
-    Ledger.on(db); // creates signed tree heads
+    db.insertLegacyRefusal(subject, "quorum");
+    AuditTrailFixture.on(db); // creates signed tree heads
   }
 
   @ParameterizedTest

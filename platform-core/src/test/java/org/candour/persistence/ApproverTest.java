@@ -12,25 +12,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.body.appointment.HoldsPost;
-import org.candour.casework.BehindThePages;
+import org.candour.casework.BackgroundWork;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.moves.TrialService;
-import org.candour.casework.moves.TrialView;
-import org.candour.casework.people.FirstPeople;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.moves.DryRunService;
+import org.candour.casework.moves.DryRunView;
+import org.candour.casework.people.InitialAppointmentService;
 import org.candour.casework.policy.DraftView;
 import org.candour.casework.policy.VersionView;
-import org.candour.casework.request.Policies;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.request.PolicyTextService;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.StoredCalendar;
 import org.candour.criteria.Value;
 import org.candour.engine.Northshire;
-import org.candour.engine.Pathway;
+import org.candour.engine.PathwayFixtures;
 import org.candour.framework.Framework;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PersonId;
 import org.candour.time.WorkingCalendar;
 import org.junit.jupiter.api.DisplayName;
@@ -45,18 +45,19 @@ class ApproverTest {
   private static final Instant NOW = TestStore.NOW;
 
   /** The first version gives agencies 10 days, the second 8. */
-  private static final PolicyTexts TEXTS =
-      new PolicyTexts() {
+  private static final PolicyTextService TEXTS =
+      new PolicyTextService() {
         private final Framework first = approvedBySchools(Northshire.FIRST);
-        private final Framework second = Northshire.version(2, FEBRUARY, Pathway.rapidReview(8));
+        private final Framework second =
+            Northshire.version(2, FEBRUARY, PathwayFixtures.rapidReview(8));
 
         @Override
-        public Map<String, Octets> shipped() {
+        public Map<String, ByteString> bundled() {
           return Map.of();
         }
 
         @Override
-        public Framework framework(Octets text) {
+        public Framework framework(ByteString text) {
           return text.utf8().equals(SECOND) ? second : first;
         }
 
@@ -86,7 +87,7 @@ class ApproverTest {
     }
   }
 
-  private static Command.Appoint holds(String person, String agency, String post) {
+  private static Command.Appoint appointment(String person, String agency, String post) {
     return new Command.Appoint(
         new PersonId(person),
         agency,
@@ -97,18 +98,21 @@ class ApproverTest {
   }
 
   @Test
-  void sees_what_it_would_change_for_cases_that_do_not_open_by_their_days(TestStore db) {
-    Policies policies = new Policies(TEXTS);
-    new FirstPeople(db.store(), policies, () -> NOW)
+  void sees_only_the_date_changes_for_cases_they_cannot_access(TestStore db) {
+    ReferenceDataCache policies = new ReferenceDataCache(TEXTS);
+    new InitialAppointmentService(db.store(), policies, () -> NOW)
         .appoint(
             db.here(),
-            List.of(new FirstPeople.First("Ann Carter", holds("ann", "council", "manager"))));
-    Who ann = new Who(db.here(), new PersonId("ann"));
-    Who mo = new Who(db.here(), new PersonId("mo"));
+            List.of(
+                new InitialAppointmentService.First(
+                    "Ann Carter", appointment("ann", "council", "manager"))));
+    TenantUser ann = new TenantUser(db.here(), new PersonId("ann"));
+    TenantUser mo = new TenantUser(db.here(), new PersonId("mo"));
     Casework casework = new Casework(db.store(), policies, () -> NOW);
     for (Command.OnPeople named :
-        List.of(new Command.NamePerson(mo.person(), "Mo Hall"), holds("mo", "schools", "head"))) {
-      AskedCase.done(casework.people().on(ann, named, Terms.now()));
+        List.of(
+            new Command.NamePerson(mo.person(), "Mo Hall"), appointment("mo", "schools", "head"))) {
+      RequestedReturnsFixture.done(casework.people().execute(ann, named, CommandOptions.now()));
     }
     Command.Refer referral =
         new Command.Refer(
@@ -117,43 +121,55 @@ class ApproverTest {
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
     String reference =
-        AskedCase.done(casework.cases().refer(ann, referral, Terms.now())).reference();
+        RequestedReturnsFixture.done(casework.cases().refer(ann, referral, CommandOptions.now()))
+            .reference();
     assertTrue(casework.cases().view(mo, reference).isEmpty(), "it does not open for them");
 
     DraftView begun =
-        AskedCase.done(
+        RequestedReturnsFixture.done(
             casework
                 .drafts()
-                .on(ann, new Command.BeginDraft(Optional.empty(), Optional.empty()), Terms.now()));
+                .execute(
+                    ann,
+                    new Command.BeginDraft(Optional.empty(), Optional.empty()),
+                    CommandOptions.now()));
     String draft = begun.draft().id();
     assertTrue(casework.versions().changesNothing(ann, begun));
     assertTrue(
         casework
                 .versions()
-                .on(ann, new Command.SendDraft(draft, 1, FEBRUARY, "Nothing."), Terms.now())
+                .execute(
+                    ann,
+                    new Command.SendDraft(draft, 1, FEBRUARY, "Nothing."),
+                    CommandOptions.now())
             instanceof Outcome.Refused,
         "there is nothing to approve");
     assertEquals(List.of("Mo Hall"), casework.versions().approvers(ann, Set.of(ann.person())));
     assertEquals(List.of(), casework.versions().approvers(ann, Set.of(ann.person(), mo.person())));
-    AskedCase.done(
-        casework.drafts().on(ann, new Command.ReviseDraft(draft, 1, SECOND, ""), Terms.now()));
+    RequestedReturnsFixture.done(
+        casework
+            .drafts()
+            .execute(ann, new Command.ReviseDraft(draft, 1, SECOND, ""), CommandOptions.now()));
     VersionView sent =
-        AskedCase.done(
+        RequestedReturnsFixture.done(
             casework
                 .versions()
-                .on(ann, new Command.SendDraft(draft, 2, FEBRUARY, "Two days less."), Terms.now()));
-    VersionView waits = casework.versions().one(mo, sent.version()).orElseThrow();
+                .execute(
+                    ann,
+                    new Command.SendDraft(draft, 2, FEBRUARY, "Two days less."),
+                    CommandOptions.now()));
+    VersionView waits = casework.versions().find(mo, sent.version()).orElseThrow();
     assertTrue(waits.approves());
 
-    String tried = TrialService.version(sent.version());
-    assertTrue(casework.trials().begin(mo, tried, Octets.utf8(SECOND)).isPresent());
-    BehindThePages behind = new BehindThePages(casework, db.store(), policies, TEXTS, () -> NOW);
-    while (behind.next(db.here(), "node")) {
+    String tried = DryRunService.version(sent.version());
+    assertTrue(casework.trials().begin(mo, tried, ByteString.utf8(SECOND)).isPresent());
+    BackgroundWork behind = new BackgroundWork(casework, db.store(), policies, TEXTS, () -> NOW);
+    while (behind.runNextBatch(db.here(), "node")) {
       // until no work remains
     }
-    TrialView.ChangeView change =
+    DryRunView.ChangeView change =
         casework.trials().view(mo, tried).orElseThrow().changes().stream()
-            .filter(one -> one.step().equals("Return what you hold"))
+            .filter(changeView -> changeView.step().equals("Return what you hold"))
             .findFirst()
             .orElseThrow();
     assertEquals(List.of(), change.cases(), "no name");
@@ -162,10 +178,13 @@ class ApproverTest {
     assertEquals(
         1, casework.trials().view(ann, tried).orElseThrow().changes().get(0).cases().size());
 
-    AskedCase.done(
+    RequestedReturnsFixture.done(
         casework
             .versions()
-            .on(mo, new Command.ApproveVersion(sent.version(), sent.sha256()), Terms.now()));
+            .execute(
+                mo,
+                new Command.ApproveVersion(sent.version(), sent.sha256()),
+                CommandOptions.now()));
     assertTrue(casework.trials().view(mo, tried).isEmpty(), "only while it waits for them");
   }
 }

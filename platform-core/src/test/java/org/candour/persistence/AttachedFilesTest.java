@@ -1,6 +1,6 @@
 package org.candour.persistence;
 
-import static org.candour.persistence.SaidOfAMeetingLaterTest.done;
+import static org.candour.persistence.LateAttendanceCorrectionTest.done;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -25,60 +25,65 @@ import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
 import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.files.AttachmentService;
+import org.candour.casework.files.AttachmentTarget;
+import org.candour.casework.files.FakeClamAvServer;
 import org.candour.casework.files.FileKeys;
-import org.candour.casework.files.FileRounds;
+import org.candour.casework.files.FileMaintenanceService;
+import org.candour.casework.files.FileStorageConfig;
 import org.candour.casework.files.FileView;
 import org.candour.casework.files.FilesView;
-import org.candour.casework.files.ScannerServer;
-import org.candour.casework.files.SentFile;
-import org.candour.casework.files.Vault;
-import org.candour.casework.files.Where;
-import org.candour.casework.request.Policies;
+import org.candour.casework.files.IncomingFile;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.criteria.Value;
-import org.candour.journal.StepOf;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
+import org.candour.journal.ReviewStepKey;
+import org.candour.persistence.LateAttendanceCorrectionTest.DecidedCase;
+import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
 import org.candour.persistence.sql.Sql;
-import org.candour.persistence.sql.SqlFilesCheck;
-import org.candour.proof.Checked;
-import org.candour.proof.Octets;
+import org.candour.persistence.sql.SqlAttachmentIntegrityCheck;
+import org.candour.proof.ByteString;
+import org.candour.proof.VerificationReport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
 @DisplayName("A file that is attached")
 class AttachedFilesTest {
-  private static final Vault VAULT = Vault.of(new FileKeys(Octets.of(new byte[32])));
-  private static final Optional<StepOf> RETURNS = Optional.of(new StepOf("review-1", "returns"));
+  private static final FileStorageConfig VAULT =
+      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
+  private static final Optional<ReviewStepKey> RETURNS =
+      Optional.of(new ReviewStepKey("review-1", "returns"));
 
   /** A case with its panel and the file storage configuration. */
-  private record Ground(Panel panel, String reference, Vault vault) {
-    static Ground on(TestStore db) {
-      Panel panel = Panel.appointed(db);
+  private record Fixture(PanelFixture panel, String reference, FileStorageConfig vault) {
+    static Fixture on(TestStore db) {
+      PanelFixture panel = PanelFixture.appointed(db);
       panel.holds("scrutineer", "council");
       panel.holds("head", "schools");
-      return new Ground(panel, Decided.referred(panel), VAULT);
+      return new Fixture(panel, DecidedCase.referred(panel), VAULT);
     }
 
-    Ground keeping(Vault other) {
-      return new Ground(panel, reference, other);
+    Fixture withStorage(FileStorageConfig other) {
+      return new Fixture(panel, reference, other);
     }
 
-    Attachments files() {
-      return new Attachments(
-          panel.db().store(), new Policies(new InventedTexts()), panel::now, vault);
+    AttachmentService files() {
+      return new AttachmentService(
+          panel.db().store(),
+          new ReferenceDataCache(new StubPolicyTextService()),
+          panel::now,
+          vault);
     }
 
-    Where theCase() {
-      return new Where.InCase(reference);
+    AttachmentTarget theCase() {
+      return new AttachmentTarget.InCase(reference);
     }
 
-    Outcome<FileView> attach(String person, Where where, SentFile sent) {
+    Outcome<FileView> attach(String person, AttachmentTarget where, IncomingFile sent) {
       try {
-        return files().attach(panel.who(person), where, sent, Terms.now());
+        return files().attach(panel.who(person), where, sent, CommandOptions.now());
       } catch (IOException e) {
         throw new AssertionError(e);
       }
@@ -92,7 +97,7 @@ class AttachedFilesTest {
       return seenBy(person).stream().map(FileView::name).toList();
     }
 
-    byte[] content(String person, Where where, String file) throws IOException {
+    byte[] content(String person, AttachmentTarget where, String file) throws IOException {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       files().open(panel.who(person), where, file).orElseThrow().writeTo(out);
       return out.toByteArray();
@@ -111,14 +116,14 @@ class AttachedFilesTest {
           .get(0);
     }
 
-    Checked checked() {
+    VerificationReport checked() {
       return panel
           .db()
           .store()
           .withSql(
               sql ->
-                  new SqlFilesCheck(sql, panel.db().here())
-                      .after(new Checked("It", List.of(), List.of(), List.of())));
+                  new SqlAttachmentIntegrityCheck(sql, panel.db().here())
+                      .appendTo(new VerificationReport("It", List.of(), List.of(), List.of())));
     }
   }
 
@@ -132,65 +137,68 @@ class AttachedFilesTest {
     return noise;
   }
 
-  private static SentFile sent(String name, byte[] content) {
-    return new SentFile(name, new ByteArrayInputStream(content));
+  private static IncomingFile sent(String name, byte[] content) {
+    return new IncomingFile(name, new ByteArrayInputStream(content));
   }
 
-  private static String says(Outcome<?> outcome) {
+  private static String message(Outcome<?> outcome) {
     return ((Outcome.Refused<?>) outcome).reasons().get(0).says();
   }
 
   @Test
-  void comes_back_as_it_was_and_is_sealed_where_it_is_kept(TestStore db) throws IOException {
-    Ground ground = Ground.on(db);
+  void is_returned_unchanged_and_encrypted_at_rest(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
     for (int length : List.of(100, 256 * 1024, 256 * 1024 + 1, 1_000_000)) {
       byte[] pdf = pdf(length);
       FileView file = done(ground.attach("manager", ground.theCase(), sent("a.pdf", pdf)));
       assertArrayEquals(pdf, ground.content("inspector", ground.theCase(), file.id()));
-      assertEquals(Octets.of(pdf).sha256().hex(), file.hash());
-      Octets kept = db.get(tx -> tx.files().piece(db.here(), file.id(), 0)).orElseThrow();
+      assertEquals(ByteString.of(pdf).sha256().hex(), file.hash());
+      ByteString kept = db.get(tx -> tx.files().chunk(db.here(), file.id(), 0)).orElseThrow();
       assertTrue(!new String(kept.array(), StandardCharsets.ISO_8859_1).contains("%PDF"));
     }
-    assertTrue(ground.checked().holds(), () -> ground.checked().lines().toString());
+    assertTrue(ground.checked().isIntact(), () -> ground.checked().lines().toString());
   }
 
   @Test
-  void is_for_those_for_whom_the_case_opens(TestStore db) {
-    Ground ground = Ground.on(db);
+  void is_visible_only_to_users_with_access_to_the_case(TestStore db) {
+    Fixture ground = Fixture.on(db);
     done(ground.attach("manager", ground.theCase(), sent("a.pdf", pdf(99))));
     assertEquals(List.of("a.pdf"), ground.namesFor("inspector"));
     assertEquals(List.of(), ground.namesFor("head"));
     assertInstanceOf(
         Outcome.NotFound.class, ground.attach("head", ground.theCase(), sent("b.pdf", pdf(99))));
     assertTrue(
-        says(ground.attach("scrutineer", ground.theCase(), sent("b.pdf", pdf(99))))
+        message(ground.attach("scrutineer", ground.theCase(), sent("b.pdf", pdf(99))))
             .startsWith("You scrutinise this partnership"));
     assertEquals(1, ground.rows());
   }
 
   @Test
   void belongs_to_the_answer_of_an_agency_that_attaches_it(TestStore db) {
-    Ground ground = Ground.on(db);
-    Where police = new Where.InCase(ground.reference(), RETURNS, Optional.of("police"));
+    Fixture ground = Fixture.on(db);
+    AttachmentTarget police =
+        new AttachmentTarget.InCase(ground.reference(), RETURNS, Optional.of("police"));
     FileView file = done(ground.attach("officer", police, sent("notes.pdf", pdf(99))));
     assertEquals(RETURNS, file.of());
     assertEquals(Optional.of("police"), file.agency());
     assertEquals(
         "Files on “Return what you hold” are attached by Northshire Police or by the business"
             + " unit.",
-        says(ground.attach("director", police, sent("notes.pdf", pdf(99)))));
-    Where nobody = new Where.InCase(ground.reference(), RETURNS, Optional.empty());
+        message(ground.attach("director", police, sent("notes.pdf", pdf(99)))));
+    AttachmentTarget nobody =
+        new AttachmentTarget.InCase(ground.reference(), RETURNS, Optional.empty());
     assertEquals(
         "Say which agency the file is from.",
-        says(ground.attach("officer", nobody, sent("notes.pdf", pdf(99)))));
+        message(ground.attach("officer", nobody, sent("notes.pdf", pdf(99)))));
   }
 
   @Test
   void has_no_name_for_the_panel_once_it_is_taken_out_of_a_return(TestStore db) {
-    Ground ground = Ground.on(db);
-    Where police = new Where.InCase(ground.reference(), RETURNS, Optional.of("police"));
+    Fixture ground = Fixture.on(db);
+    AttachmentTarget police =
+        new AttachmentTarget.InCase(ground.reference(), RETURNS, Optional.of("police"));
     FileView file = done(ground.attach("manager", police, sent("wrong.pdf", pdf(99))));
-    Panel panel = ground.panel();
+    PanelFixture panel = ground.panel();
     panel.onCase(
         "manager",
         ground.reference(),
@@ -211,11 +219,12 @@ class AttachedFilesTest {
   }
 
   @Test
-  void stands_beside_its_earlier_versions_and_is_erased_for_good(TestStore db) {
-    Ground ground = Ground.on(db);
+  void keeps_its_earlier_versions_and_is_erased_permanently(TestStore db) {
+    Fixture ground = Fixture.on(db);
     FileView first = done(ground.attach("manager", ground.theCase(), sent("a.pdf", pdf(99))));
-    SentFile newer =
-        new SentFile("b.pdf", new ByteArrayInputStream(pdf(300_000)), Optional.of(first.place()));
+    IncomingFile newer =
+        new IncomingFile(
+            "b.pdf", new ByteArrayInputStream(pdf(300_000)), Optional.of(first.place()));
     FileView second = done(ground.attach("manager", ground.theCase(), newer));
     assertEquals(List.of(first.id()), second.earlier().stream().map(FileView::id).toList());
     assertEquals(List.of("b.pdf"), ground.namesFor("manager"));
@@ -228,7 +237,7 @@ class AttachedFilesTest {
                 ground.theCase(),
                 second.place(),
                 "The family asked.",
-                Terms.now()));
+                CommandOptions.now()));
 
     FileView erased = ground.seenBy("manager").get(0);
     assertEquals(FileView.State.ERASED, erased.state());
@@ -237,8 +246,8 @@ class AttachedFilesTest {
     assertEquals(
         Optional.empty(),
         ground.files().open(ground.panel().who("manager"), ground.theCase(), second.id()));
-    assertEquals(Optional.empty(), db.get(tx -> tx.files().piece(db.here(), second.id(), 0)));
-    assertTrue(ground.checked().holds());
+    assertEquals(Optional.empty(), db.get(tx -> tx.files().chunk(db.here(), second.id(), 0)));
+    assertTrue(ground.checked().isIntact());
     assertTrue(
         ground
             .panel()
@@ -250,24 +259,25 @@ class AttachedFilesTest {
   }
 
   @Test
-  void is_not_kept_where_it_is_not_fit_and_whoever_sent_it_is_told_why(TestStore db) {
-    Ground ground = Ground.on(db);
-    Ground small =
-        ground.keeping(new Vault(VAULT.keys(), Optional.empty(), Optional.empty(), 1_048_576));
+  void is_rejected_with_a_reason_if_it_is_unacceptable(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    Fixture small =
+        ground.withStorage(
+            new FileStorageConfig(VAULT.keys(), Optional.empty(), Optional.empty(), 1_048_576));
     byte[] broken = new byte[300_000];
     System.arraycopy(pdf(300_000), 0, broken, 0, 299_000);
     assertEquals(
         "“a.pdf” is empty.",
-        says(ground.attach("manager", ground.theCase(), sent("a.pdf", new byte[0]))));
+        message(ground.attach("manager", ground.theCase(), sent("a.pdf", new byte[0]))));
     assertEquals(
         "“a.pdf” is damaged: the end of it is missing.",
-        says(ground.attach("manager", ground.theCase(), sent("a.pdf", broken))));
+        message(ground.attach("manager", ground.theCase(), sent("a.pdf", broken))));
     assertEquals(
         "“a.pdf” is not a kind of file that can be attached.",
-        says(ground.attach("manager", ground.theCase(), sent("a.pdf", new byte[50]))));
+        message(ground.attach("manager", ground.theCase(), sent("a.pdf", new byte[50]))));
     assertEquals(
         "“a.pdf” is larger than 1 MB.",
-        says(small.attach("manager", small.theCase(), sent("a.pdf", pdf(1_100_000)))));
+        message(small.attach("manager", small.theCase(), sent("a.pdf", pdf(1_100_000)))));
     assertEquals(0, ground.rows());
   }
 
@@ -298,11 +308,11 @@ class AttachedFilesTest {
   }
 
   @Test
-  void is_not_kept_where_only_a_password_opens_it(TestStore db) throws IOException {
-    Ground ground = Ground.on(db);
+  void is_rejected_if_it_is_password_protected(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
     assertEquals(
         "“a.pdf” is locked with a password, so others here could not read it.",
-        says(ground.attach("manager", ground.theCase(), sent("a.pdf", locked("secret")))));
+        message(ground.attach("manager", ground.theCase(), sent("a.pdf", locked("secret")))));
     assertEquals(0, ground.rows());
     byte[] forEverybody = locked(""); // encrypted with no password, like many read-only forms
     assertTrue(forEverybody.length > 600_000, () -> forEverybody.length + " bytes");
@@ -310,26 +320,26 @@ class AttachedFilesTest {
     assertEquals(1, ground.rows());
     assertEquals(
         "“a.docx” is locked with a password, so others here could not read it.",
-        says(ground.attach("manager", ground.theCase(), sent("a.docx", office("")))));
+        message(ground.attach("manager", ground.theCase(), sent("a.docx", office("")))));
     byte[] mail = office("__properties_version1.0"); // an email with such a file attached
     done(ground.attach("manager", ground.theCase(), sent("a.msg", mail)));
     assertEquals(2, ground.rows());
   }
 
   @Test
-  void is_not_read_where_it_is_said_to_be_too_large(TestStore db) throws IOException {
-    Ground ground = Ground.on(db);
+  void is_not_read_if_its_declared_size_is_too_large(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
     InputStream unread = InputStream.nullInputStream();
     unread.close(); // so that any read fails
-    SentFile film = new SentFile("/home/ann/film.pdf", unread, Optional.empty(), 5L << 30);
+    IncomingFile film = new IncomingFile("/home/ann/film.pdf", unread, Optional.empty(), 5L << 30);
     assertEquals(
         "“film.pdf” is larger than 100 MB.",
-        says(ground.attach("manager", ground.theCase(), film)));
+        message(ground.attach("manager", ground.theCase(), film)));
   }
 
   @Test
-  void is_not_kept_where_it_breaks_off(TestStore db) {
-    Ground ground = Ground.on(db);
+  void is_not_stored_if_the_upload_breaks_off(TestStore db) {
+    Fixture ground = Fixture.on(db);
     InputStream breaking =
         new SequenceInputStream(
             new ByteArrayInputStream(pdf(600_000)),
@@ -352,43 +362,55 @@ class AttachedFilesTest {
                 .attach(
                     ground.panel().who("manager"),
                     ground.theCase(),
-                    new SentFile("a.pdf", breaking),
-                    Terms.now()));
+                    new IncomingFile("a.pdf", breaking),
+                    CommandOptions.now()));
     assertEquals(0, ground.rows());
   }
 
   @Test
   void waits_for_the_scanner_and_opens_once_it_was_found_clean(TestStore db) throws IOException {
-    Ground ground = Ground.on(db);
-    ScannerServer gone = new ScannerServer();
+    Fixture ground = Fixture.on(db);
+    FakeClamAvServer gone = new FakeClamAvServer();
     gone.close();
-    Vault away =
-        new Vault(VAULT.keys(), Optional.empty(), Optional.of(gone.scanner()), Vault.USUAL);
-    Ground unscanned = ground.keeping(away);
+    FileStorageConfig away =
+        new FileStorageConfig(
+            VAULT.keys(),
+            Optional.empty(),
+            Optional.of(gone.scanner()),
+            FileStorageConfig.DEFAULT_MAX_SIZE);
+    Fixture unscanned = ground.withStorage(away);
     FileView file = done(unscanned.attach("manager", ground.theCase(), sent("a.pdf", pdf(99))));
     assertEquals(FileView.State.BEING_CHECKED, file.state());
     assertEquals(
         Optional.empty(),
         unscanned.files().open(ground.panel().who("manager"), ground.theCase(), file.id()));
-    try (ScannerServer server = new ScannerServer()) {
-      Vault there =
-          new Vault(VAULT.keys(), Optional.empty(), Optional.of(server.scanner()), Vault.USUAL);
-      new FileRounds(db.store(), there, ground.panel()::now).turn("node", Duration.ofMillis(1));
+    try (FakeClamAvServer server = new FakeClamAvServer()) {
+      FileStorageConfig fileStorageConfig =
+          new FileStorageConfig(
+              VAULT.keys(),
+              Optional.empty(),
+              Optional.of(server.scanner()),
+              FileStorageConfig.DEFAULT_MAX_SIZE);
+      new FileMaintenanceService(db.store(), fileStorageConfig, ground.panel()::now)
+          .run("node", Duration.ofMillis(1));
       assertEquals(FileView.State.OPENS, ground.seenBy("manager").get(0).state());
-      byte[] harmful = ("A note. " + ScannerServer.HARMFUL).getBytes(StandardCharsets.UTF_8);
+      byte[] harmful = ("A note. " + FakeClamAvServer.HARMFUL).getBytes(StandardCharsets.UTF_8);
       assertEquals(
           "“a.txt” was not kept. The virus scanner found “Own-Test” in it.",
-          says(ground.keeping(there).attach("manager", ground.theCase(), sent("a.txt", harmful))));
+          message(
+              ground
+                  .withStorage(fileStorageConfig)
+                  .attach("manager", ground.theCase(), sent("a.txt", harmful))));
     }
     assertEquals(1, ground.rows());
   }
 
   @Test
   void to_a_meeting_is_for_the_members_who_see_the_whole_agenda(TestStore db) throws IOException {
-    Decided decided = Decided.on(db);
+    DecidedCase decided = DecidedCase.on(db);
     decided.at().holds("head", "schools");
-    Ground ground = new Ground(decided.at(), decided.reference(), VAULT);
-    Where meeting = new Where.AtMeeting("panel", decided.meeting());
+    Fixture ground = new Fixture(decided.at(), decided.reference(), VAULT);
+    AttachmentTarget meeting = new AttachmentTarget.AtMeeting("panel", decided.meeting());
     FileView file = done(ground.attach("inspector", meeting, sent("minutes.pdf", pdf(99))));
     assertArrayEquals(pdf(99), ground.content("nurse", meeting, file.id()));
     assertEquals(Optional.empty(), ground.files().list(ground.panel().who("head"), meeting));
@@ -402,14 +424,13 @@ class AttachedFilesTest {
                     meeting,
                     file.place(),
                     "It was the wrong one.",
-                    Terms.now()));
+                    CommandOptions.now()));
     assertEquals(FileView.State.ERASED, left.files().get(0).state());
   }
 
   @Test
-  void is_missed_by_whoever_checks_the_record_when_somebody_changed_it(TestStore db)
-      throws SQLException {
-    Ground ground = Ground.on(db);
+  void fails_audit_trail_verification_after_tampering(TestStore db) throws SQLException {
+    Fixture ground = Fixture.on(db);
     FileView file = done(ground.attach("manager", ground.theCase(), sent("a.pdf", pdf(99))));
     try (Connection owner = db.server().asOwner()) {
       new Sql(owner)

@@ -1,6 +1,6 @@
 package org.candour.persistence;
 
-import static org.candour.persistence.SaidOfAMeetingLaterTest.done;
+import static org.candour.persistence.LateAttendanceCorrectionTest.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Instant;
@@ -9,29 +9,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.casework.Casework;
-import org.candour.casework.closure.ReckonedAgain;
+import org.candour.casework.closure.DeadlineRecalculator;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Policies;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.DueRow;
 import org.candour.criteria.Value;
 import org.candour.engine.Northshire;
-import org.candour.engine.progress.Due;
+import org.candour.engine.progress.StepDeadline;
 import org.candour.framework.Framework;
-import org.candour.pathway.Anchor;
-import org.candour.pathway.Guard;
+import org.candour.pathway.DeadlineAnchor;
 import org.candour.pathway.Owner;
 import org.candour.pathway.ReviewType;
-import org.candour.pathway.Shape;
 import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard;
 import org.candour.pathway.TimeLimit;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
-import org.candour.time.At;
-import org.candour.time.Before;
-import org.candour.time.Counting;
+import org.candour.pathway.TimeLimitShape;
+import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
+import org.candour.time.AtInstant;
+import org.candour.time.BackwardLimit;
+import org.candour.time.CountingConvention;
 import org.candour.time.WorkingDays;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -40,21 +40,22 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A step is due five working days before a body's next meeting, whatever its agenda")
 class CalendarOfABodyTest {
   private static final String PAPER = "paper";
-  private static final At THURSDAY = new At(Instant.parse("2026-01-29T10:00:00Z"));
-  private static final At WEEK_AFTER = new At(Instant.parse("2026-02-05T10:00:00Z"));
+  private static final AtInstant THURSDAY = new AtInstant(Instant.parse("2026-01-29T10:00:00Z"));
+  private static final AtInstant WEEK_AFTER = new AtInstant(Instant.parse("2026-02-05T10:00:00Z"));
 
   private static Framework framework() {
     ReviewType rapid = Northshire.FIRST.reviews().get("rapid");
-    Anchor next =
-        new Anchor.NextMeeting(
+    DeadlineAnchor next =
+        new DeadlineAnchor.NextMeeting(
             "board",
-            new Anchor.Referral("the referral was received"),
+            new DeadlineAnchor.Referral("the referral was received"),
             "the next meeting in the calendar of the Board",
             true);
     TimeLimit limit =
         new TimeLimit(
             rapid.rule(),
-            new Shape.Within(new Before(new WorkingDays(5, Counting.RECEIPT_IS_DAY_0)), next),
+            new TimeLimitShape.Within(
+                new BackwardLimit(new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_0)), next),
             false,
             Optional.empty());
     List<Step> steps = new ArrayList<>(rapid.steps());
@@ -63,7 +64,7 @@ class CalendarOfABodyTest {
             PAPER,
             "Paper for the Board",
             rapid.rule(),
-            Guard.none(),
+            StepGuard.none(),
             List.of(limit),
             new Owner.HolderOf("manager", "Manager"),
             List.of(),
@@ -84,18 +85,18 @@ class CalendarOfABodyTest {
   }
 
   /** A partnership that uses that policy. */
-  private record Office(TestStore db, Policies policies) {
+  private record Office(TestStore db, ReferenceDataCache policies) {
     static Office staffed(TestStore db) {
-      Panel.appointed(db);
-      return new Office(db, new Policies(new InventedTexts(framework())));
+      PanelFixture.appointed(db);
+      return new Office(db, new ReferenceDataCache(new StubPolicyTextService(framework())));
     }
 
     Casework casework() {
       return new Casework(db.store(), policies, () -> TestStore.NOW);
     }
 
-    Who who() {
-      return new Panel(db, TestStore.NOW).who("manager");
+    TenantUser who() {
+      return new PanelFixture(db, TestStore.NOW).who("manager");
     }
 
     String refer() {
@@ -105,7 +106,7 @@ class CalendarOfABodyTest {
               "council",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
-      return done(casework().cases().refer(who(), referral, Terms.now())).reference();
+      return done(casework().cases().refer(who(), referral, CommandOptions.now())).reference();
     }
 
     Optional<LocalDate> due(String reference) {
@@ -117,7 +118,7 @@ class CalendarOfABodyTest {
           .review("review-1")
           .flatMap(review -> review.step(PAPER))
           .flatMap(step -> step.due().stream().findFirst())
-          .flatMap(Due::day);
+          .flatMap(StepDeadline::day);
     }
 
     /**
@@ -125,9 +126,10 @@ class CalendarOfABodyTest {
      * then show.
      */
     List<Instant> listed() {
-      ReckonedAgain again = new ReckonedAgain(db.store(), policies, () -> TestStore.NOW);
+      DeadlineRecalculator again =
+          new DeadlineRecalculator(db.store(), policies, () -> TestStore.NOW);
       List<String> cases = again.next(db.here(), "");
-      cases.forEach(id -> again.reckon(db.here(), id));
+      cases.forEach(id -> again.recalculate(db.here(), id));
       return cases.stream()
           .flatMap(id -> db.get(tx -> tx.dueDates().of(db.here(), id)).stream())
           .filter(row -> row.step().equals(PAPER))
@@ -147,7 +149,7 @@ class CalendarOfABodyTest {
         done(office
                 .casework()
                 .meetings()
-                .call(office.who(), "board", THURSDAY, Mode.IN_ROOM, Terms.now()))
+                .call(office.who(), "board", THURSDAY, MeetingMode.IN_ROOM, CommandOptions.now()))
             .standing()
             .meeting();
     assertEquals(Optional.of(LocalDate.of(2026, 1, 22)), office.due(reference));
@@ -157,7 +159,12 @@ class CalendarOfABodyTest {
         office
             .casework()
             .meetings()
-            .on(office.who(), "board", meeting, new Command.MoveMeeting(WEEK_AFTER), Terms.now()));
+            .execute(
+                office.who(),
+                "board",
+                meeting,
+                new Command.MoveMeeting(WEEK_AFTER),
+                CommandOptions.now()));
     assertEquals(Optional.of(LocalDate.of(2026, 1, 29)), office.due(reference));
     assertEquals(List.of(Instant.parse("2026-01-30T00:00:00Z")), office.listed());
     assertEquals(List.of(), office.listed(), "each once");

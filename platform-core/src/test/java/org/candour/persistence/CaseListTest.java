@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.casework.store.CaseAccessProjection;
 import org.candour.casework.store.CaseFilter;
-import org.candour.casework.store.CaseOpenings;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.PageOfCases;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +51,7 @@ class CaseListTest {
             TestStore.NOW,
             tag(),
             "one");
-    CaseOpenings openings = new CaseOpenings(List.of(), Set.of(), Map.of());
+    CaseAccessProjection openings = new CaseAccessProjection(List.of(), Set.of(), Map.of());
     db.run(tx -> tx.cases().update(db.here(), closed, openings, List.of()));
     db.openCase(db.here());
     assertEquals(List.of(closed), found(db, CaseFilter.status("closed")));
@@ -61,7 +61,7 @@ class CaseListTest {
   }
 
   @Test
-  void takes_the_letters_of_a_search_as_letters(TestStore db) {
+  void treats_search_text_literally(TestStore db) {
     db.openCase(db.here());
     for (String start : List.of("%", "R_1", "\\", "' or '1'='1")) {
       assertEquals(
@@ -71,7 +71,7 @@ class CaseListTest {
   }
 
   @Test
-  void has_nothing_under_a_reference_that_is_not_written_as_references_are(TestStore db) {
+  void finds_nothing_for_a_malformed_reference(TestStore db) {
     String id = db.openCase(db.here());
     String reference = db.get(tx -> tx.cases().byId(db.here(), id)).orElseThrow().reference();
     for (String asked : List.of("é", "R-1é", "\uD83D\uDCA5", reference + " ", "")) {
@@ -93,7 +93,7 @@ class CaseListTest {
   }
 
   @Test
-  void has_no_meeting_under_a_name_that_no_meeting_has(TestStore db) {
+  void finds_no_meeting_for_an_invalid_id(TestStore db) {
     for (String asked : List.of("é", "\uD83D\uDCA5")) {
       assertEquals(
           Optional.empty(), db.get(tx -> tx.meetings().find(db.here(), asked, asked)), asked);
@@ -110,7 +110,7 @@ class CaseListTest {
     return db.get(tx -> tx.cases().list(db.here(), TestStore.ALL, filter, 1)).rows();
   }
 
-  private static Octets tag() {
-    return Octets.utf8("another");
+  private static ByteString tag() {
+    return ByteString.utf8("another");
   }
 }

@@ -13,26 +13,26 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Audit trail verification while the service is running")
 class CheckBesideServiceTest {
   @Test
-  void finds_no_fault_in_a_head_that_is_signed_meanwhile(TestStore db) {
-    Ledger ledger = Ledger.on(db);
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
+  void accepts_a_tree_head_that_is_signed_concurrently(TestStore db) {
+    AuditTrailFixture ledger = AuditTrailFixture.on(db);
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
     PrintStream signsAtEachLine =
-        new PrintStream(said, true, UTF_8) {
+        new PrintStream(output, true, UTF_8) {
           @Override
           public void println(String line) {
             super.println(line);
             ledger.openCase();
-            ledger.seal();
+            ledger.signHead();
           }
         };
     int found =
-        RecordCheck.run(
+        AuditTrailCheckCommand.run(
             db.server().database(),
             DatabaseServer.RUNTIME,
             DatabaseServer.RUNTIME_PASSWORD,
             ledger.p + "," + ledger.p,
             ledger.folder,
             signsAtEachLine);
-    assertEquals(Verify.HOLDS, found, () -> said.toString(UTF_8));
+    assertEquals(Verify.HOLDS, found, () -> output.toString(UTF_8));
   }
 }

@@ -17,31 +17,31 @@ import org.candour.body.appointment.Holding;
 import org.candour.body.appointment.HoldsPost;
 import org.candour.body.appointment.WorksFor;
 import org.candour.casework.Casework;
+import org.candour.casework.closure.ClosureImpact;
 import org.candour.casework.closure.ClosureView;
-import org.candour.casework.closure.Foretold;
-import org.candour.casework.closure.ReckonedAgain;
+import org.candour.casework.closure.DeadlineRecalculator;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.people.FirstPeople;
-import org.candour.casework.request.Policies;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.people.InitialAppointmentService;
+import org.candour.casework.request.PolicyTextService;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.DueRow;
 import org.candour.casework.store.StoredCalendar;
 import org.candour.casework.store.StoredFramework;
 import org.candour.criteria.Value;
-import org.candour.engine.Members;
+import org.candour.engine.NominatedGroupFixture;
 import org.candour.engine.Northshire;
 import org.candour.engine.closure.Closure.State;
 import org.candour.engine.closure.MovedDate.Change;
-import org.candour.engine.progress.Due;
+import org.candour.engine.progress.StepDeadline;
 import org.candour.framework.Framework;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.time.WorkingCalendar;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -51,15 +51,15 @@ import org.junit.jupiter.api.Test;
 class ClosureDaysTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 1, 14);
 
-  private static final class Texts implements PolicyTexts {
+  private static final class Texts implements PolicyTextService {
     @Override
-    public Map<String, Octets> shipped() {
+    public Map<String, ByteString> bundled() {
       return Map.of();
     }
 
     @Override
-    public Framework framework(Octets text) {
-      return Members.FRAMEWORK;
+    public Framework framework(ByteString text) {
+      return NominatedGroupFixture.FRAMEWORK;
     }
 
     @Override
@@ -70,28 +70,32 @@ class ClosureDaysTest {
   }
 
   /** A partnership with its people, at a fixed time. */
-  private record Office(TestStore db, Instant now, Policies policies) {
+  private record Office(TestStore db, Instant now, ReferenceDataCache policies) {
     static Office staffed(TestStore db) {
-      Office at = new Office(db, TestStore.NOW, new Policies(new Texts()));
-      FirstPeople first = new FirstPeople(db.store(), at.policies, () -> at.now);
+      Office at = new Office(db, TestStore.NOW, new ReferenceDataCache(new Texts()));
+      InitialAppointmentService first =
+          new InitialAppointmentService(db.store(), at.policies, () -> at.now);
       first.appoint(
           db.here(),
-          List.of(new FirstPeople.First("Ann Carter", holds("ann", new HoldsPost("manager")))));
+          List.of(
+              new InitialAppointmentService.First(
+                  "Ann Carter", appointment("ann", new HoldsPost("manager")))));
       at.knows("ben", new HoldsPost("manager"));
       at.knows("dan", new HoldsPost("director"));
       at.knows("officer", new WorksFor("council"));
       return at;
     }
 
-    static Command.Appoint holds(String person, Holding what) {
+    static Command.Appoint appointment(String person, Holding what) {
       return new Command.Appoint(
           new PersonId(person), "council", what, TODAY, Optional.empty(), Map.of());
     }
 
     void knows(String person, Holding what) {
       for (Command.OnPeople command :
-          List.of(new Command.NamePerson(new PersonId(person), person), holds(person, what))) {
-        done(casework().people().on(who("ann"), command, Terms.now()));
+          List.of(
+              new Command.NamePerson(new PersonId(person), person), appointment(person, what))) {
+        done(casework().people().execute(who("ann"), command, CommandOptions.now()));
       }
     }
 
@@ -103,8 +107,8 @@ class ClosureDaysTest {
       return new Casework(db.store(), policies, () -> now);
     }
 
-    Who who(String person) {
-      return new Who(db.here(), new PersonId(person));
+    TenantUser who(String person) {
+      return new TenantUser(db.here(), new PersonId(person));
     }
 
     String refer() {
@@ -114,25 +118,25 @@ class ClosureDaysTest {
               "council",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
-      return done(casework().cases().refer(who("ann"), referral, Terms.now())).reference();
+      return done(casework().cases().refer(who("ann"), referral, CommandOptions.now())).reference();
     }
 
-    Foretold foretold(LocalDate from, LocalDate until) {
-      return done(casework().closures().foretell(who("ann"), closing(from, until)));
+    ClosureImpact forecast(LocalDate from, LocalDate until) {
+      return done(casework().closures().forecastImpact(who("ann"), closing(from, until)));
     }
 
     ClosureView does(String person, Command.OnDays command) {
-      return done(casework().closures().on(who(person), command, Terms.now()));
+      return done(casework().closures().execute(who(person), command, CommandOptions.now()));
     }
 
     /** Recalculates every open case whose deadlines are not based on the current calendar. */
-    int reckoned() {
-      ReckonedAgain again = new ReckonedAgain(db.store(), policies, () -> now);
+    int recalculate() {
+      DeadlineRecalculator again = new DeadlineRecalculator(db.store(), policies, () -> now);
       int cases = 0;
       List<String> next = again.next(db.here(), "");
       while (!next.isEmpty()) {
         for (String id : next) {
-          assertTrue(again.reckon(db.here(), id));
+          assertTrue(again.recalculate(db.here(), id));
           cases++;
         }
         next = again.next(db.here(), next.get(next.size() - 1));
@@ -159,7 +163,7 @@ class ClosureDaysTest {
           " ", reference, due.step(), due.rule(), due.owes(), due.dueAt().toString());
     }
 
-    private static String line(String reference, Due due) {
+    private static String line(String reference, StepDeadline due) {
       return String.join(
           " ",
           reference,
@@ -170,11 +174,14 @@ class ClosureDaysTest {
     }
 
     /** Returns the rows expected after applying exactly the forecast changes. */
-    static Set<String> after(Set<String> rows, Foretold foretold) {
+    static Set<String> after(Set<String> rows, ClosureImpact foretold) {
       Set<String> all = new HashSet<>(rows);
-      for (Foretold.Moved one : foretold.moved()) {
-        one.date().before().ifPresent(due -> assertTrue(all.remove(line(one.reference(), due))));
-        one.date().after().ifPresent(due -> all.add(line(one.reference(), due)));
+      for (ClosureImpact.Moved moved : foretold.moved()) {
+        moved
+            .date()
+            .before()
+            .ifPresent(due -> assertTrue(all.remove(line(moved.reference(), due))));
+        moved.date().after().ifPresent(due -> all.add(line(moved.reference(), due)));
       }
       return all;
     }
@@ -185,8 +192,8 @@ class ClosureDaysTest {
   }
 
   private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> it) {
-      return it.now();
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
     }
     throw new AssertionError(outcome);
   }
@@ -197,26 +204,26 @@ class ClosureDaysTest {
   }
 
   @Test
-  void what_was_foretold_is_what_happens_case_by_case(TestStore db) {
+  void the_forecast_matches_the_result_for_every_case(TestStore db) {
     Office first = Office.staffed(db);
     for (int day = 0; day < 12; day++) {
       first.later(day).refer();
     }
     Office at = first.later(12);
-    at.reckoned();
+    at.recalculate();
     Set<String> before = at.rows();
     LocalDate closed = TODAY.plusDays(22);
-    Foretold foretold = at.foretold(closed, closed.plusDays(1));
+    ClosureImpact foretold = at.forecast(closed, closed.plusDays(1));
     assertEquals(12, foretold.cases());
     assertFalse(foretold.moved().isEmpty());
-    assertTrue(foretold.touched() < 12, "some were due before");
+    assertTrue(foretold.affectedCases() < 12, "some were due before");
     assertEquals(before, at.rows(), "nothing is stored by looking");
-    assertEquals(0, at.reckoned());
+    assertEquals(0, at.recalculate());
     at.does("ann", closing(closed, closed.plusDays(1)));
     assertEquals(before, at.rows());
-    assertEquals(12, at.reckoned());
+    assertEquals(12, at.recalculate());
     assertEquals(Office.after(before, foretold), at.rows());
-    assertEquals(0, at.reckoned(), "each once");
+    assertEquals(0, at.recalculate(), "each once");
     String moved = foretold.moved().get(0).reference();
     assertTrue(
         done(new Outcome.Done<>(at.casework().cases().view(at.who("ann"), moved).orElseThrow()))
@@ -224,24 +231,27 @@ class ClosureDaysTest {
             .open()
             .stream()
             .flatMap(due -> due.reckoning().stream())
-            .anyMatch(its -> its.words().contains("(office closed: Staff training)")));
+            .anyMatch(
+                deadlineCalculation ->
+                    deadlineCalculation.words().contains("(office closed: Staff training)")));
   }
 
   @Test
-  void it_can_be_taken_back_and_all_is_as_before(TestStore db) {
+  void withdrawing_it_restores_every_deadline(TestStore db) {
     Office at = Office.staffed(db);
     at.refer();
     Set<String> before = at.rows();
     ClosureView closed = at.does("ann", closing(TODAY.plusDays(2), TODAY.plusDays(2)));
     long place = closed.closures().all().get(0).place();
-    at.reckoned();
+    at.recalculate();
     Set<String> between = at.rows();
     assertFalse(before.equals(between));
-    Foretold foretold = at.casework().closures().foretell(at.who("ben"), place).orElseThrow();
+    ClosureImpact foretold =
+        at.casework().closures().forecastImpact(at.who("ben"), place).orElseThrow();
     assertTrue(foretold.opens());
     assertEquals(before, Office.after(between, foretold));
     at.does("ann", new Command.OpenDays(place, "It is next month."));
-    at.reckoned();
+    at.recalculate();
     assertEquals(before, at.rows());
     assertEquals(3, db.get(tx -> tx.partnerships().calendars(db.here())).size());
   }
@@ -251,22 +261,22 @@ class ClosureDaysTest {
     Office first = Office.staffed(db);
     first.refer();
     Office at = first.later(22); // one day after fifteen working days
-    at.reckoned();
+    at.recalculate();
     LocalDate snow = TODAY.plusDays(5);
-    Foretold foretold = at.foretold(snow, snow);
+    ClosureImpact foretold = at.forecast(snow, snow);
     assertTrue(foretold.second());
     assertEquals(Change.NO_LONGER_OVERDUE, foretold.moved().get(0).date().change());
     ClosureView asked = at.does("ann", closing(snow, snow));
     assertEquals(State.TO_CLOSE, asked.closures().all().get(0).state());
-    assertEquals(0, at.reckoned());
+    assertEquals(0, at.recalculate());
     Command.AnswerDays yes =
         new Command.AnswerDays(asked.closures().all().get(0).place(), true, Optional.empty());
     assertEquals(
         List.of("You entered it yourself, so you cannot be the second person."),
-        refused(at.casework().closures().on(at.who("ann"), yes, Terms.now())));
+        refused(at.casework().closures().execute(at.who("ann"), yes, CommandOptions.now())));
     Set<String> before = at.rows();
     at.does("ben", yes);
-    assertEquals(1, at.reckoned());
+    assertEquals(1, at.recalculate());
     assertEquals(Office.after(before, foretold), at.rows());
   }
 
@@ -277,13 +287,13 @@ class ClosureDaysTest {
     Command.CloseDays ahead = closing(TODAY.plusDays(2), TODAY.plusDays(2));
     for (Outcome<?> outcome :
         List.of(
-            at.casework().closures().on(at.who("dan"), ahead, Terms.now()),
-            at.casework().closures().foretell(at.who("dan"), ahead))) {
+            at.casework().closures().execute(at.who("dan"), ahead, CommandOptions.now()),
+            at.casework().closures().forecastImpact(at.who("dan"), ahead))) {
       assertEquals(
           List.of("Days are closed and opened again by the business unit."), refused(outcome));
     }
     assertInstanceOf(
-        Outcome.NotFound.class, at.casework().closures().foretell(at.who("nobody"), ahead));
+        Outcome.NotFound.class, at.casework().closures().forecastImpact(at.who("nobody"), ahead));
     at.does("ann", ahead);
     long asked =
         at.does("ann", closing(TODAY.minusDays(1), TODAY.minusDays(1)))
@@ -295,44 +305,44 @@ class ClosureDaysTest {
         2, at.casework().closures().view(at.who("ben")).orElseThrow().closures().all().size());
     ClosureView seen = at.casework().closures().view(at.who("dan")).orElseThrow();
     assertEquals(1, seen.closures().all().size());
-    assertTrue(at.casework().closures().foretell(at.who("dan"), asked).isEmpty());
+    assertTrue(at.casework().closures().forecastImpact(at.who("dan"), asked).isEmpty());
     assertTrue(at.casework().closures().view(at.who("nobody")).isEmpty());
   }
 
   @Test
-  void a_case_that_is_kept_from_somebody_is_not_named_to_them(TestStore db) {
+  void a_case_is_not_named_to_a_user_without_access(TestStore db) {
     Office at = Office.staffed(db);
     String reference = at.refer();
     done(
         at.casework()
             .access()
-            .on(
+            .execute(
                 at.who("ben"),
                 reference,
                 new Command.DeclareConflict(new PersonId("ann"), "A cousin."),
-                Terms.now()));
-    Foretold foretold = at.foretold(TODAY.plusDays(2), TODAY.plusDays(2));
+                CommandOptions.now()));
+    ClosureImpact foretold = at.forecast(TODAY.plusDays(2), TODAY.plusDays(2));
     assertEquals(List.of(), foretold.moved());
     assertEquals(0, foretold.cases());
   }
 
   @Test
-  void what_was_written_by_the_calendar_before_is_reckoned_again_too(TestStore db) {
+  void rows_written_with_the_previous_calendar_are_recalculated_too(TestStore db) {
     Office at = Office.staffed(db);
     at.refer();
     CaseRow row = db.get(tx -> tx.cases().openAfter(db.here(), "", 1)).get(0);
     at.does("ann", closing(TODAY.plusDays(2), TODAY.plusDays(2)));
-    assertTrue(db.asked(tx -> tx.cases().hold(db.here(), row)));
+    assertTrue(db.asked(tx -> tx.cases().lock(db.here(), row)));
     done(
         at.casework()
             .cases()
-            .on(
+            .execute(
                 at.who("ann"),
                 row.reference(),
                 new Command.RecordFacts(Map.of("died", new Value.YesNo(true))),
-                Terms.now()));
-    assertFalse(db.asked(tx -> tx.cases().hold(db.here(), row)), "somebody wrote in it");
-    assertEquals(0, at.reckoned(), "by the calendar that holds");
+                CommandOptions.now()));
+    assertFalse(db.asked(tx -> tx.cases().lock(db.here(), row)), "somebody wrote in it");
+    assertEquals(0, at.recalculate(), "by the calendar that holds");
   }
 
   @Test
@@ -340,21 +350,25 @@ class ClosureDaysTest {
     Office at = Office.staffed(db);
     StoredFramework next =
         new StoredFramework(
-            2, LocalDate.of(2026, 6, 1), Octets.utf8("later"), Octets.utf8("x").sha256(), at.now);
+            2,
+            LocalDate.of(2026, 6, 1),
+            ByteString.utf8("later"),
+            ByteString.utf8("x").sha256(),
+            at.now);
     db.run(tx -> tx.partnerships().publish(db.here(), next));
-    Policies policies =
-        new Policies(
-            new PolicyTexts() {
+    ReferenceDataCache policies =
+        new ReferenceDataCache(
+            new PolicyTextService() {
               @Override
-              public Map<String, Octets> shipped() {
+              public Map<String, ByteString> bundled() {
                 return Map.of();
               }
 
               @Override
-              public Framework framework(Octets text) {
+              public Framework framework(ByteString text) {
                 return text.equals(next.text())
                     ? Northshire.inRegion("scotland", 2, next.inForceFrom())
-                    : Members.FRAMEWORK;
+                    : NominatedGroupFixture.FRAMEWORK;
               }
 
               @Override
@@ -369,7 +383,7 @@ class ClosureDaysTest {
       assertEquals(
           regions.get(days),
           then.casework().closures().view(then.who("ann")).orElseThrow().calendar().name(),
-          Civil.words(then.now));
+          LondonTime.format(then.now));
     }
   }
 }

@@ -14,7 +14,7 @@ class DatabaseExtension implements ParameterResolver {
    * Closed when the process exits. JUnit's own stores close after each class when the classes are
    * shared among several processes.
    */
-  private record Running(DatabaseServer server, OpenStore store) {
+  private record Running(DatabaseServer server, CloseableStore store) {
     static final Running IN_THIS_PROCESS = start();
 
     private static Running start() {

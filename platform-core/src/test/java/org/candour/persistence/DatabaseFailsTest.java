@@ -19,12 +19,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
-import org.candour.casework.store.LostRace;
+import org.candour.casework.store.DatabaseUnavailableException;
 import org.candour.casework.store.Store;
-import org.candour.casework.store.StoreAway;
 import org.candour.casework.store.StoredReply;
-import org.candour.persistence.row.Address;
-import org.candour.proof.Octets;
+import org.candour.casework.store.WriteConflictException;
+import org.candour.persistence.row.JdbcUrl;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -36,14 +36,14 @@ class DatabaseFailsTest {
 
   private static final Duration RECOVERY = Duration.ofSeconds(30);
 
-  private static OpenStore forPeople(String url) {
-    return waiting(url, Waits.OF_PEOPLE);
+  private static CloseableStore withInteractiveTimeouts(String url) {
+    return withTimeouts(url, DatabaseTimeouts.INTERACTIVE);
   }
 
-  private static OpenStore waiting(String url, Waits waits) {
-    return OpenStore.checked(
-        Connections.open(
-            Address.complete(url),
+  private static CloseableStore withTimeouts(String url, DatabaseTimeouts waits) {
+    return CloseableStore.checked(
+        ConnectionPoolFactory.open(
+            JdbcUrl.complete(url),
             DatabaseServer.RUNTIME,
             DatabaseServer.RUNTIME_PASSWORD,
             4,
@@ -59,23 +59,25 @@ class DatabaseFailsTest {
   }
 
   @Test
-  void one_that_hangs_keeps_nobody_waiting_and_is_found_again(TestStore db) throws IOException {
-    try (Relay relay = Relay.to(port(db));
-        OpenStore store =
-            forPeople("jdbc:mysql://127.0.0.1:" + relay.port() + "/" + DatabaseServer.DATABASE)) {
-      long first = store.untilDone(tx -> tx.cases().nextReference(db.here(), 2026));
-      relay.fallSilent();
+  void a_hanging_server_times_out_and_is_reconnected(TestStore db) throws IOException {
+    try (FaultInjectingProxy relay = FaultInjectingProxy.to(port(db));
+        CloseableStore store =
+            withInteractiveTimeouts(
+                "jdbc:mysql://127.0.0.1:" + relay.port() + "/" + DatabaseServer.DATABASE)) {
+      long first = store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026));
+      relay.dropTraffic();
       Instant asked = Instant.now();
       assertThrows(
-          StoreAway.class, () -> store.untilDone(tx -> tx.cases().nextReference(db.here(), 2026)));
+          DatabaseUnavailableException.class,
+          () -> store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026)));
       assertTrue(since(asked).compareTo(PATIENCE) < 0, () -> "waited " + since(asked));
-      relay.comeBack();
+      relay.restart();
       Instant back = Instant.now();
       long next = 0;
       while (next == 0 && since(back).compareTo(RECOVERY) < 0) {
         try {
-          next = store.untilDone(tx -> tx.cases().nextReference(db.here(), 2026));
-        } catch (StoreAway notYet) {
+          next = store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026));
+        } catch (DatabaseUnavailableException notYet) {
           next = 0;
         }
       }
@@ -84,120 +86,127 @@ class DatabaseFailsTest {
   }
 
   @Test
-  void the_second_of_two_that_are_named_is_written_to_while_the_first_is_away(TestStore db)
+  void writes_fail_over_to_the_second_server_while_the_first_is_unavailable(TestStore db)
       throws IOException {
-    try (Relay first = Relay.to(port(db));
-        OpenStore store =
-            forPeople(
+    try (FaultInjectingProxy first = FaultInjectingProxy.to(port(db));
+        CloseableStore store =
+            withInteractiveTimeouts(
                 "jdbc:mysql://127.0.0.1:%d,127.0.0.1:%d/%s"
                     .formatted(first.port(), port(db), DatabaseServer.DATABASE))) {
-      long before = store.untilDone(tx -> tx.cases().nextReference(db.here(), 2026));
-      first.goAway();
+      long before = store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026));
+      first.refuseConnections();
       assertEquals(
-          before + 1, (long) store.untilDone(tx -> tx.cases().nextReference(db.here(), 2026)));
+          before + 1,
+          (long) store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026)));
     }
   }
 
   /** The failed server is not retried during a request, which would incur the timeout again. */
   @Test
-  void one_that_vanishes_is_left_for_the_next(TestStore db) throws IOException {
+  void a_server_that_vanishes_is_skipped_for_the_next(TestStore db) throws IOException {
     Duration soon = Duration.ofSeconds(1);
-    try (Relay first = Relay.to(port(db));
-        OpenStore store =
-            waiting(
+    try (FaultInjectingProxy first = FaultInjectingProxy.to(port(db));
+        CloseableStore store =
+            withTimeouts(
                 "jdbc:mysql://127.0.0.1:%d,127.0.0.1:%d/%s"
                     .formatted(first.port(), port(db), DatabaseServer.DATABASE),
-                new Waits(soon, soon, soon))) {
-      first.fallSilent();
+                new DatabaseTimeouts(soon, soon, soon))) {
+      first.dropTraffic();
       Instant asked = Instant.now();
       for (int i = 0; i < 300; i++) {
-        store.untilDone(tx -> tx.cases().nextReference(db.here(), 2026));
+        store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026));
       }
       assertTrue(since(asked).compareTo(PATIENCE) < 0, () -> "waited " + since(asked));
     }
   }
 
   @Test
-  void all_that_are_named_hanging_keeps_nobody_waiting(TestStore db) throws IOException {
-    try (Relay first = Relay.to(port(db));
-        Relay second = Relay.to(port(db));
-        OpenStore store =
-            forPeople(
+  void requests_time_out_when_all_servers_hang(TestStore db) throws IOException {
+    try (FaultInjectingProxy first = FaultInjectingProxy.to(port(db));
+        FaultInjectingProxy second = FaultInjectingProxy.to(port(db));
+        CloseableStore store =
+            withInteractiveTimeouts(
                 "jdbc:mysql://127.0.0.1:%d,127.0.0.1:%d/%s"
                     .formatted(first.port(), second.port(), DatabaseServer.DATABASE))) {
-      first.fallSilent();
-      second.fallSilent();
+      first.dropTraffic();
+      second.dropTraffic();
       Instant asked = Instant.now();
       assertThrows(
-          StoreAway.class, () -> store.untilDone(tx -> tx.cases().nextReference(db.here(), 2026)));
+          DatabaseUnavailableException.class,
+          () -> store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026)));
       assertTrue(since(asked).compareTo(PATIENCE) < 0, () -> "waited " + since(asked));
     }
   }
 
   /** The result of the commit is unknown until it is looked up by its idempotency key. */
   @Test
-  void what_was_written_and_not_answered_is_found_and_not_written_twice(TestStore db)
-      throws IOException {
+  void an_unacknowledged_commit_is_found_and_not_repeated(TestStore db) throws IOException {
     Duration soon = Duration.ofSeconds(1);
-    StoredReply reply = new StoredReply(TestStore.sha(), 200, Octets.utf8("where"), TestStore.NOW);
+    StoredReply reply =
+        new StoredReply(TestStore.sha(), 200, ByteString.utf8("where"), TestStore.NOW);
     AtomicInteger attempts = new AtomicInteger();
-    try (Relay relay = Relay.to(port(db));
-        OpenStore store =
-            waiting(
+    try (FaultInjectingProxy relay = FaultInjectingProxy.to(port(db));
+        CloseableStore store =
+            withTimeouts(
                 "jdbc:mysql://127.0.0.1:" + relay.port() + "/" + DatabaseServer.DATABASE,
-                new Waits(soon, soon, soon))) {
+                new DatabaseTimeouts(soon, soon, soon))) {
       Store.Work<Boolean> once =
           tx -> {
             if (tx.requests().reply(db.here(), TestStore.SAM, "refer", "a key").isPresent()) {
               return true;
             }
-            tx.requests().keepReply(db.here(), TestStore.SAM, "refer", "a key", reply);
+            tx.requests().saveReply(db.here(), TestStore.SAM, "refer", "a key", reply);
             tx.cases().nextReference(db.here(), 2026);
             attempts.incrementAndGet();
-            relay.loseAnswers();
+            relay.dropResponses();
             return false;
           };
       CompletableFuture<Void> back =
           CompletableFuture.runAsync(
-              relay::comeBack, CompletableFuture.delayedExecutor(1_500, TimeUnit.MILLISECONDS));
-      assertTrue(store.untilSure(once), "it is found");
+              relay::restart, CompletableFuture.delayedExecutor(1_500, TimeUnit.MILLISECONDS));
+      assertTrue(store.inIdempotentTransaction(once), "it is found");
       back.join();
       assertEquals(1, attempts.get());
-      assertEquals(2L, (long) store.untilDone(tx -> tx.cases().nextReference(db.here(), 2026)));
+      assertEquals(
+          2L, (long) store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026)));
     }
   }
 
   @Test
-  void a_row_that_somebody_else_has_locked_keeps_nobody_waiting(TestStore db) {
+  void waiting_for_a_locked_row_times_out(TestStore db) {
     Duration soon = Duration.ofSeconds(1);
     Duration patience = Duration.ofSeconds(8);
-    try (OpenStore store = waiting(db.server().database(), new Waits(patience, patience, soon))) {
+    try (CloseableStore store =
+        withTimeouts(db.server().database(), new DatabaseTimeouts(patience, patience, soon))) {
       db.run(
           tx -> {
             tx.cases().nextReference(db.here(), 2026);
             Instant asked = Instant.now();
             assertThrows(
-                LostRace.class,
-                () -> store.inTransaction(its -> its.cases().nextReference(db.here(), 2026)));
+                WriteConflictException.class,
+                () ->
+                    store.inTransaction(otherTx -> otherTx.cases().nextReference(db.here(), 2026)));
             assertTrue(since(asked).compareTo(patience) < 0, () -> "waited " + since(asked));
           });
     }
   }
 
   @Test
-  void what_cannot_be_written_now_is_written_once_it_can(TestStore db) {
-    try (OpenStore store = forPeople(db.server().database())) {
+  void a_blocked_write_succeeds_once_it_becomes_possible(TestStore db) {
+    try (CloseableStore store = withInteractiveTimeouts(db.server().database())) {
       long before = connection(store);
       db.server().asAdministrator("set global read_only = 1");
       try {
         assertThrows(
-            LostRace.class,
+            WriteConflictException.class,
             () -> store.inTransaction(tx -> tx.cases().nextReference(db.here(), 2026)));
         CompletableFuture<Void> over =
             CompletableFuture.runAsync(
                 () -> db.server().asAdministrator("set global read_only = 0"),
                 CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
-        assertEquals(1L, (long) store.untilDone(tx -> tx.cases().nextReference(db.here(), 2026)));
+        assertEquals(
+            1L,
+            (long) store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026)));
         over.join();
         assertTrue(connection(store) != before, "the address may lead to another server by now");
       } finally {
@@ -206,7 +215,7 @@ class DatabaseFailsTest {
     }
   }
 
-  private static long connection(OpenStore store) {
+  private static long connection(CloseableStore store) {
     return store.withSql(
         sql -> sql.query("select connection_id()", row -> row.getLong(1), List.of()).get(0));
   }
@@ -228,18 +237,18 @@ class DatabaseFailsTest {
                         List.of()));
     as.forEach(unused -> strict(db, "on"));
     ExecutorService threads = Executors.newFixedThreadPool(8);
-    try (OpenStore store = forPeople(db.server().database())) {
+    try (CloseableStore store = withInteractiveTimeouts(db.server().database())) {
       Callable<Long> refer =
           () ->
-              store.untilDone(
+              store.inTransactionWithRetry(
                   tx -> {
                     tx.partnerships().frameworks(db.here());
                     tx.cases().openAfter(db.here(), "", 1);
                     return tx.cases().nextReference(db.here(), 2026);
                   });
       List<Long> given = new ArrayList<>();
-      for (Future<Long> one : threads.invokeAll(Collections.nCopies(40, refer))) {
-        given.add(one.get());
+      for (Future<Long> future : threads.invokeAll(Collections.nCopies(40, refer))) {
+        given.add(future.get());
       }
       Collections.sort(given);
       assertEquals(LongStream.rangeClosed(1, 40).boxed().toList(), given);

@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Optional;
-import org.candour.persistence.row.Address;
+import org.candour.persistence.row.JdbcUrl;
 
 /**
  * The database server for persistence tests.
@@ -43,10 +43,10 @@ record DatabaseServer(
     asAdministrator("drop database if exists " + DATABASE);
     asAdministrator("drop user if exists '" + RUNTIME + "'@'%'");
     asAdministrator("create database " + DATABASE);
-    bringUp();
+    migrate();
   }
 
-  void bringUp() {
+  void migrate() {
     Schema.bringUp(database(), owner, password, RUNTIME, RUNTIME_PASSWORD);
   }
 
@@ -54,23 +54,23 @@ record DatabaseServer(
     return url + DATABASE;
   }
 
-  OpenStore openStore(int connections) {
-    String counted = database() + "?queryInterceptors=" + StatementCount.class.getName();
-    return Stores.open(counted, RUNTIME, RUNTIME_PASSWORD, connections);
+  CloseableStore openStore(int connections) {
+    String counted = database() + "?queryInterceptors=" + StatementRecorder.class.getName();
+    return StandaloneStoreFactory.open(counted, RUNTIME, RUNTIME_PASSWORD, connections);
   }
 
   Connection asOwner() throws SQLException {
     // batches inserts, for tests that need thousands of rows
     String url = database() + "?rewriteBatchedStatements=true";
-    return DriverManager.getConnection(Address.complete(url), owner, password);
+    return DriverManager.getConnection(JdbcUrl.complete(url), owner, password);
   }
 
   Connection asRuntimeUser() throws SQLException {
-    return DriverManager.getConnection(Address.complete(database()), RUNTIME, RUNTIME_PASSWORD);
+    return DriverManager.getConnection(JdbcUrl.complete(database()), RUNTIME, RUNTIME_PASSWORD);
   }
 
   void asAdministrator(String sql) {
-    try (Connection c = DriverManager.getConnection(Address.complete(url), owner, password);
+    try (Connection c = DriverManager.getConnection(JdbcUrl.complete(url), owner, password);
         var statement = c.createStatement()) {
       statement.execute(sql);
     } catch (SQLException e) {

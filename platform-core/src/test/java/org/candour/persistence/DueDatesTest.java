@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.casework.store.AccessScope;
 import org.candour.casework.store.CaseFilter;
 import org.candour.casework.store.DueFilter;
 import org.candour.casework.store.DueItem;
 import org.candour.casework.store.DueRow;
-import org.candour.casework.store.OpenTo;
 import org.candour.persistence.sql.Sql;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class DueDatesTest {
     String id = db.openCase(db.here());
     List<DueRow> two = List.of(due("a", 1), due("b", 2));
     replace(db, id, two);
-    List<String> sent = StatementCount.during(() -> replace(db, id, two));
+    List<String> sent = StatementRecorder.during(() -> replace(db, id, two));
     assertEquals(1, sent.size(), "only the question what there is: " + sent);
   }
 
@@ -83,7 +83,7 @@ class DueDatesTest {
   }
 
   @Test
-  void is_listed_for_those_who_owe_it_before_it_is_cut_into_pages(TestStore db) {
+  void is_filtered_by_owner_before_pagination(TestStore db) {
     List<DueRow> rows = new ArrayList<>();
     for (int i = 0; i < 30; i++) {
       rows.add(owed("chair", i));
@@ -91,19 +91,19 @@ class DueDatesTest {
       rows.add(owed("clerk", i));
     }
     replace(db, db.openCase(db.here()), rows);
-    DueFilter mine = DueFilter.all().owedBy(Set.of("lead", "chair"));
-    List<DueItem> first = db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, mine, 1));
-    List<DueItem> third = db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, mine, 3));
+    DueFilter dueFilter = DueFilter.all().owedBy(Set.of("lead", "chair"));
+    List<DueItem> first = db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, dueFilter, 1));
+    List<DueItem> third = db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, dueFilter, 3));
     assertEquals(25, first.size());
     assertEquals(10, third.size());
     assertEquals(NOW.plus(Duration.ofHours(29)), third.get(9).row().dueAt());
     assertTrue(first.stream().noneMatch(r -> r.row().owes().equals("clerk")));
-    long count = db.get(tx -> tx.dueDates().count(db.here(), TestStore.ALL, mine));
+    long count = db.get(tx -> tx.dueDates().count(db.here(), TestStore.ALL, dueFilter));
     assertEquals(60, count);
   }
 
   @Test
-  void is_nothing_for_somebody_who_owes_nothing(TestStore db) {
+  void is_empty_for_a_user_who_owes_nothing(TestStore db) {
     replace(db, db.openCase(db.here()), List.of(due("a", 0)));
     DueFilter nobody = DueFilter.all().owedBy(Set.of());
     assertEquals(List.of(), db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, nobody, 1)));
@@ -130,21 +130,21 @@ class DueDatesTest {
   @Test
   void costs_as_much_at_twenty_thousand_open_cases_as_at_one_thousand(TestStore db) {
     DueFilter all = DueFilter.overdueAt(NOW.plus(Duration.ofDays(365)));
-    DueFilter mine = all.owedBy(Set.of("lead-6", "lead-8", "nobody"));
-    Bulk.openCases(db, 0, 1_000);
+    DueFilter dueFilter = all.owedBy(Set.of("lead-6", "lead-8", "nobody"));
+    BulkCaseInserter.openCases(db, 0, 1_000);
     long allAtOneThousand = rowsRead(db, TestStore.ALL, all);
-    long mineAtOneThousand = rowsRead(db, TestStore.ALL, mine);
+    long mineAtOneThousand = rowsRead(db, TestStore.ALL, dueFilter);
     long membersAtOneThousand = rowsRead(db, MEMBER, all);
-    long membersOwnAtOneThousand = rowsRead(db, MEMBER, mine);
+    long membersOwnAtOneThousand = rowsRead(db, MEMBER, dueFilter);
     long countedAtOneThousand = readToCount(db, all);
-    long countedMineAtOneThousand = readToCount(db, mine);
-    Bulk.openCases(db, 1_000, 20_000);
+    long countedMineAtOneThousand = readToCount(db, dueFilter);
+    BulkCaseInserter.openCases(db, 1_000, 20_000);
     sameAs(allAtOneThousand, rowsRead(db, TestStore.ALL, all));
-    sameAs(mineAtOneThousand, rowsRead(db, TestStore.ALL, mine));
+    sameAs(mineAtOneThousand, rowsRead(db, TestStore.ALL, dueFilter));
     sameAs(membersAtOneThousand, rowsRead(db, MEMBER, all));
-    sameAs(membersOwnAtOneThousand, rowsRead(db, MEMBER, mine));
+    sameAs(membersOwnAtOneThousand, rowsRead(db, MEMBER, dueFilter));
     sameAs(countedAtOneThousand, readToCount(db, all));
-    sameAs(countedMineAtOneThousand, readToCount(db, mine));
+    sameAs(countedMineAtOneThousand, readToCount(db, dueFilter));
   }
 
   /**
@@ -173,9 +173,10 @@ class DueDatesTest {
    * The user sits on the panel that handles every second case, including all those owed by leads 6
    * and 8.
    */
-  private static final OpenTo MEMBER = TestStore.of("body:panel@1", "agency:police", "person:sam");
+  private static final AccessScope MEMBER =
+      TestStore.of("body:panel@1", "agency:police", "person:sam");
 
-  private static long rowsRead(TestStore db, OpenTo to, DueFilter filter) {
+  private static long rowsRead(TestStore db, AccessScope to, DueFilter filter) {
     return db.get(
         tx -> {
           Sql sql = ((JpaTx) tx).sql();

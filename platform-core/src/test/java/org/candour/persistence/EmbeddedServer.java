@@ -36,7 +36,7 @@ record EmbeddedServer(DB db) {
     try {
       Files.createDirectories(home);
       int port = freePort();
-      DB db = laidOut(settings(home, port));
+      DB db = install(settings(home, port));
       db.start();
       return new DatabaseServer(
           "jdbc:mysql://127.0.0.1:" + port + "/",
@@ -51,7 +51,7 @@ record EmbeddedServer(DB db) {
   }
 
   /** Installs under a file lock: the first process unpacks the binaries for all the others. */
-  private static DB laidOut(DBConfigurationBuilder settings)
+  private static DB install(DBConfigurationBuilder settings)
       throws IOException, ManagedProcessException {
     Path lock = Path.of("target", "database-program.lock");
     try (FileChannel file = FileChannel.open(lock, CREATE, WRITE)) {

@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import org.candour.casework.store.MeetingItemRow;
 import org.candour.casework.store.MeetingRow;
 import org.candour.casework.store.StoredReply;
+import org.candour.persistence.sql.ErasureTargets;
 import org.candour.persistence.sql.Sql;
-import org.candour.persistence.sql.SqlCopies;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -38,9 +38,9 @@ class ErasedCopiesTest {
     try (Connection owner = db.server().asOwner()) {
       TreeSet<String> tables =
           new TreeSet<>(new Sql(owner).query(ROOM_FOR_TEXT, row -> row.getString(1), List.of()));
-      TreeSet<String> told = new TreeSet<>(SqlCopies.REMOVE.keySet());
-      told.addAll(SqlCopies.NONE.keySet());
-      told.addAll(SqlCopies.DRAFTS.keySet());
+      TreeSet<String> told = new TreeSet<>(ErasureTargets.REMOVE.keySet());
+      told.addAll(ErasureTargets.NONE.keySet());
+      told.addAll(ErasureTargets.DRAFTS.keySet());
       assertEquals(told, tables, "a table is to be reached by an erasure, or said why not");
     }
   }
@@ -78,16 +78,16 @@ class ErasedCopiesTest {
   @Test
   void in_every_table_of_drafts_when_a_case_or_a_sandbox_is_erased(TestStore db) {
     String caseId = (String) TenancyTest.fill(db).getOrDefault("Cases.byId", List.of()).get(0);
-    assertThat(SqlCopies.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") > 0);
+    assertThat(ErasureTargets.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") > 0);
 
     db.run(tx -> tx.erasures().deleteDrafts(db.there(), caseId));
     db.run(tx -> tx.erasures().deleteWorkingData(db.there()));
-    assertThat(SqlCopies.DRAFTS.keySet())
+    assertThat(ErasureTargets.DRAFTS.keySet())
         .as("another tenant's erasure")
         .allMatch(table -> rows(db, table, "true") > 0);
 
     db.run(tx -> tx.erasures().deleteDrafts(db.here(), caseId));
-    assertThat(SqlCopies.DRAFTS.keySet())
+    assertThat(ErasureTargets.DRAFTS.keySet())
         .allMatch(
             table ->
                 rows(
@@ -97,8 +97,8 @@ class ErasedCopiesTest {
                     == 0);
 
     db.run(tx -> tx.erasures().deleteWorkingData(db.here()));
-    assertThat(SqlCopies.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") == 0);
-    assertThat(SqlCopies.REMOVE.keySet()).allMatch(table -> rows(db, table, "true") == 0);
+    assertThat(ErasureTargets.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") == 0);
+    assertThat(ErasureTargets.REMOVE.keySet()).allMatch(table -> rows(db, table, "true") == 0);
     assertThat(rows(db, "draft_revision", "true")).isZero();
     assertThat(rows(db, "callback", "address <> ''")).isZero();
   }
@@ -125,15 +125,15 @@ class ErasedCopiesTest {
                       "panel", "m1", "i1", id, Optional.empty(), Optional.empty(), "open"));
           for (String where : List.of(reference, "m1", "another")) {
             tx.requests()
-                .keepReply(
+                .saveReply(
                     db.here(),
                     TestStore.SAM,
                     "DoStep",
                     "key-" + where,
-                    new StoredReply(TestStore.sha(), 200, Octets.utf8(where), TestStore.NOW));
+                    new StoredReply(TestStore.sha(), 200, ByteString.utf8(where), TestStore.NOW));
           }
         });
-    assertEquals(2, db.get(tx -> tx.journals().forgetCopies(db.here(), id)).intValue());
+    assertEquals(2, db.get(tx -> tx.journals().eraseCopies(db.here(), id)).intValue());
     assertFalse(replied(db, "key-" + reference));
     assertFalse(replied(db, "key-m1"));
     assertTrue(replied(db, "key-another"));

@@ -15,13 +15,13 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.candour.casework.store.CaseOpenings;
+import org.candour.casework.store.CaseAccessProjection;
 import org.candour.casework.store.DueRow;
 import org.candour.casework.store.SessionRow;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.StoredCalendar;
 import org.candour.casework.store.StoredFramework;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -42,14 +42,17 @@ class GrantsTest {
   @Test
   void what_some_statement_of_the_service_needs_and_no_more(TestStore db) {
     Set<String> needed =
-        StatementCount.during(() -> everything(db)).stream()
-            .flatMap(sql -> rights(sql.replaceAll("\\s+", " ")).stream())
+        StatementRecorder.during(() -> everything(db)).stream()
+            .flatMap(sql -> requiredGrants(sql.replaceAll("\\s+", " ")).stream())
             .collect(Collectors.toCollection(TreeSet::new));
     assertEquals(
-        Rights.lines(), together(needed), "a right that is not needed, or a call that is not made");
+        TableGrants.lines(),
+        mergeColumnGrants(needed),
+        "a right that is not needed, or a call that is not made");
   }
 
-  private static final CaseOpenings NOBODY = new CaseOpenings(List.of(), Set.of(), Map.of());
+  private static final CaseAccessProjection NOBODY =
+      new CaseAccessProjection(List.of(), Set.of(), Map.of());
 
   private static void everything(TestStore db) {
     PartnershipId fresh = new PartnershipId("fresh-" + db.here());
@@ -62,31 +65,32 @@ class GrantsTest {
                   new StoredFramework(
                       1,
                       LocalDate.of(2026, 1, 1),
-                      Octets.utf8("name: fresh"),
+                      ByteString.utf8("name: fresh"),
                       TestStore.sha(),
                       TestStore.NOW));
-          tx.partnerships().keep(fresh, new StoredCalendar(1, TestStore.NOW, Octets.utf8("{}")));
+          tx.partnerships()
+              .saveCalendar(fresh, new StoredCalendar(1, TestStore.NOW, ByteString.utf8("{}")));
           tx.partnerships().all();
           tx.partnerships().find(fresh);
           tx.appointments().partnershipsOf(TestStore.SAM);
           tx.leases().tryLease("lease-" + fresh, "node", Duration.ofSeconds(1));
           signInAndOut(tx.sessions());
           tx.leases().clock();
-          askedOften(tx.asked());
+          useRateLimits(tx.rateLimits());
           tx.totals().waiting();
           tx.totals().failed();
-          tx.restores().waiting();
-          tx.restores().settled(TestStore.NOW);
+          tx.restores().pending();
+          tx.restores().markProcessed(TestStore.NOW);
         });
     String id = db.openCase(db.here());
-    db.knowsSamAndPat(db.here());
+    db.addSamAndPat(db.here());
     for (List<DueRow> due :
         List.of(
             List.of(TestStore.due("first", TestStore.NOW), TestStore.due("next", TestStore.NOW)),
             List.of(TestStore.due("moved", TestStore.NOW.plusSeconds(1))))) {
       db.run(tx -> tx.dueDates().replace(db.here(), id, due));
     }
-    for (CaseOpenings openings : List.of(TenancyTest.openings(), NOBODY)) {
+    for (CaseAccessProjection openings : List.of(TenancyTest.openings(), NOBODY)) {
       db.run(tx -> tx.parties().replace(db.here(), id, openings));
     }
     Map<String, List<Object>> questions = TenancyTest.fill(db);
@@ -98,8 +102,8 @@ class GrantsTest {
     }
   }
 
-  /** Returns the grants that a statement needs, in the format of {@link Rights#lines}. */
-  static Set<String> rights(String sql) {
+  /** Returns the grants that a statement needs, in the format of {@link TableGrants#lines}. */
+  static Set<String> requiredGrants(String sql) {
     Set<String> rights = new TreeSet<>();
     Matcher insert = Pattern.compile("^insert into (\\w+)").matcher(sql);
     Matcher update = Pattern.compile("^update (\\w+) set (.*?) where ").matcher(sql);
@@ -127,11 +131,11 @@ class GrantsTest {
     return rights;
   }
 
-  private static void askedOften(Store.Asked asked) {
+  private static void useRateLimits(Store.Asked asked) {
     asked.take(TestStore.sha(), 1, Duration.ofMinutes(1));
     asked.take(TestStore.sha(), 1, Duration.ofMinutes(1));
-    asked.giveBack(TestStore.sha(), Duration.ofMinutes(1));
-    asked.forget();
+    asked.refund(TestStore.sha(), Duration.ofMinutes(1));
+    asked.deleteFull();
   }
 
   private static void signInAndOut(Store.Sessions sessions) {
@@ -143,25 +147,25 @@ class GrantsTest {
             TestStore.NOW,
             Optional.empty(),
             Optional.empty());
-    sessions.forget(TestStore.NOW.plusSeconds(1));
+    sessions.deleteStartedBefore(TestStore.NOW.plusSeconds(1));
     sessions.begin(session);
     sessions.find(session.id());
-    sessions.seen(session.id(), TestStore.NOW.plusSeconds(1));
+    sessions.touch(session.id(), TestStore.NOW.plusSeconds(1));
     sessions.end(session.id(), TestStore.NOW.plusSeconds(1));
-    sessions.forget(TestStore.NOW.plusSeconds(1));
+    sessions.deleteStartedBefore(TestStore.NOW.plusSeconds(1));
   }
 
   /** Merges the column grants of each table into one grant that names all the columns. */
-  private static Set<String> together(Set<String> rights) {
+  private static Set<String> mergeColumnGrants(Set<String> rights) {
     Pattern byColumn = Pattern.compile("UPDATE\\(([^)]*)\\) (\\w+)");
     Set<String> all = new TreeSet<>();
     Map<String, Set<String>> columns = new TreeMap<>();
     for (String right : rights) {
-      Matcher one = byColumn.matcher(right);
-      if (one.matches()) {
+      Matcher matcher = byColumn.matcher(right);
+      if (matcher.matches()) {
         columns
-            .computeIfAbsent(one.group(2), table -> new TreeSet<>())
-            .addAll(List.of(one.group(1).split(",", -1)));
+            .computeIfAbsent(matcher.group(2), table -> new TreeSet<>())
+            .addAll(List.of(matcher.group(1).split(",", -1)));
       } else {
         all.add(right);
       }
@@ -173,11 +177,11 @@ class GrantsTest {
   /** Returns the update grant, per column if the table is granted that way. */
   private static String update(String table, String set) {
     boolean byColumn =
-        Rights.BY_TABLE.getOrDefault(table, Set.of()).stream()
+        TableGrants.BY_TABLE.getOrDefault(table, Set.of()).stream()
             .anyMatch(r -> r.startsWith("UPDATE("));
     Set<String> columns = new TreeSet<>();
-    for (String one : set.split(",", -1)) {
-      columns.add(one.strip().split("[ =]", -1)[0]);
+    for (String assignment : set.split(",", -1)) {
+      columns.add(assignment.strip().split("[ =]", -1)[0]);
     }
     return byColumn ? "UPDATE(" + String.join(",", columns) + ") " + table : "UPDATE " + table;
   }
@@ -188,8 +192,8 @@ class GrantsTest {
     Matcher from = FROM.matcher(sql);
     while (from.find()) {
       // a subquery has its own "from"
-      for (String one : from.group(1).split("\\(", -1)[0].split(",|\\bjoin\\b", -1)) {
-        String table = one.strip().split(" ", -1)[0];
+      for (String tableReference : from.group(1).split("\\(", -1)[0].split(",|\\bjoin\\b", -1)) {
+        String table = tableReference.strip().split(" ", -1)[0];
         if (!table.isEmpty()) {
           tables.add(table);
         }

@@ -15,18 +15,18 @@ import org.candour.body.appointment.HoldsPost;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Lists;
-import org.candour.casework.request.Policies;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.ListRows;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.AppointmentRow;
 import org.candour.casework.store.PersonRow;
 import org.candour.criteria.Value;
-import org.candour.journal.Basis;
+import org.candour.journal.EntryBasis;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.time.Civil;
+import org.candour.time.AtInstant;
+import org.candour.time.LondonTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -39,10 +39,10 @@ class HowCasesEndTest {
   private static final Instant NOW = TestStore.NOW;
 
   private static Casework casework(TestStore db) {
-    return new Casework(db.store(), new Policies(new InventedTexts()), () -> NOW);
+    return new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> NOW);
   }
 
-  private static Who holder(TestStore db, PersonId person) {
+  private static TenantUser holder(TestStore db, PersonId person) {
     AppointmentRow post =
         new AppointmentRow(
             TestStore.id(),
@@ -55,13 +55,14 @@ class HowCasesEndTest {
             Optional.empty());
     db.run(
         tx -> {
-          tx.appointments().know(db.here(), new PersonRow(person, "Sam " + person.value()));
+          tx.appointments().upsertPerson(db.here(), new PersonRow(person, "Sam " + person.value()));
           tx.appointments().appoint(db.here(), post);
         });
-    return new Who(db.here(), person);
+    return new TenantUser(db.here(), person);
   }
 
-  private static String refer(TestStore db, Who who, Terms terms, Map<String, Value> answers) {
+  private static String refer(
+      TestStore db, TenantUser who, CommandOptions terms, Map<String, Value> answers) {
     Command.Refer referral =
         new Command.Refer(
             "rapid",
@@ -72,42 +73,43 @@ class HowCasesEndTest {
                 "abuse",
                 new Value.YesNo(true),
                 "aware",
-                new Value.Moment(new At(NOW))),
+                new Value.Moment(new AtInstant(NOW))),
             answers);
     return done(casework(db).cases().refer(who, referral, terms)).reference();
   }
 
-  private static String refer(TestStore db, Who who) {
-    return refer(db, who, Terms.now(), Map.of("summary", new Value.Text("A fall.")));
+  private static String refer(TestStore db, TenantUser who) {
+    return refer(db, who, CommandOptions.now(), Map.of("summary", new Value.Text("A fall.")));
   }
 
   private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> it) {
-      return it.now();
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
     }
     throw new AssertionError(outcome);
   }
 
-  private static Lists.CaseRow row(TestStore db, Who who, String reference) {
+  private static ListRows.CaseRow row(TestStore db, TenantUser who, String reference) {
     return casework(db).lists().cases(who, reference, 1).rows().get(0);
   }
 
-  private static List<Lists.WorkRow> due(TestStore db, Who who, String reference) {
+  private static List<ListRows.WorkRow> due(TestStore db, TenantUser who, String reference) {
     return casework(db).lists().work(who, false, 1).due().rows().stream()
-        .filter(its -> its.reference().equals(reference))
+        .filter(workRow -> workRow.reference().equals(reference))
         .toList();
   }
 
   private static Outcome<CaseView> setAside(
-      TestStore db, Who who, String reference, Optional<String> instead) {
+      TestStore db, TenantUser who, String reference, Optional<String> instead) {
     return casework(db)
         .cases()
-        .on(who, reference, new Command.SetAside(instead, "Sent twice."), Terms.now());
+        .execute(
+            who, reference, new Command.SetAside(instead, "Sent twice."), CommandOptions.now());
   }
 
   @Test
   void a_case_opened_by_mistake_leaves_the_lists_of_what_is_due(TestStore db) {
-    Who who = holder(db, MANAGER);
+    TenantUser who = holder(db, MANAGER);
     String goesOn = refer(db, who);
     String twice = refer(db, who);
     assertTrue(!due(db, who, twice).isEmpty());
@@ -121,23 +123,24 @@ class HowCasesEndTest {
   }
 
   @Test
-  void it_names_only_a_case_that_there_is_and_that_goes_on(TestStore db) {
-    Who who = holder(db, MANAGER);
-    String one = refer(db, who);
+  void the_replacement_case_must_exist_and_be_open(TestStore db) {
+    TenantUser who = holder(db, MANAGER);
+    String firstReference = refer(db, who);
     String other = refer(db, who);
-    assertInstanceOf(Outcome.Refused.class, setAside(db, who, one, Optional.of("NS-2026-999")));
-    done(setAside(db, who, one, Optional.of(other)));
-    assertInstanceOf(Outcome.Refused.class, setAside(db, who, other, Optional.of(one)));
+    assertInstanceOf(
+        Outcome.Refused.class, setAside(db, who, firstReference, Optional.of("NS-2026-999")));
+    done(setAside(db, who, firstReference, Optional.of(other)));
+    assertInstanceOf(Outcome.Refused.class, setAside(db, who, other, Optional.of(firstReference)));
     assertEquals("open", row(db, who, other).status());
   }
 
   @Test
   void a_referral_without_effect_stays_open_and_is_the_business_units_to_look_at(TestStore db) {
-    Who who = holder(db, MANAGER);
-    Terms report =
-        new Terms(
-            Basis.REPORT,
-            Optional.of(new At(NOW)),
+    TenantUser who = holder(db, MANAGER);
+    CommandOptions report =
+        new CommandOptions(
+            EntryBasis.REPORT,
+            Optional.of(new AtInstant(NOW)),
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
@@ -145,36 +148,37 @@ class HowCasesEndTest {
     assertEquals("open", row(db, who, lost).status());
     assertEquals(
         List.of("Look at a referral that began nothing"),
-        due(db, who, lost).stream().map(Lists.WorkRow::stepName).toList());
+        due(db, who, lost).stream().map(ListRows.WorkRow::stepName).toList());
     assertTrue(due(db, who, lost).get(0).mine());
     Command.OnCase anew =
         new Command.OpenReview(
             "rapid", "council", Map.of(), Map.of("summary", new Value.Text("A fall.")));
-    done(casework(db).cases().on(who, lost, anew, Terms.now()));
-    assertTrue(due(db, who, lost).stream().noneMatch(its -> its.stepName().startsWith("Look at")));
+    done(casework(db).cases().execute(who, lost, anew, CommandOptions.now()));
+    assertTrue(
+        due(db, who, lost).stream().noneMatch(workRow -> workRow.stepName().startsWith("Look at")));
   }
 
   @Test
-  void what_is_owed_by_a_post_that_nobody_holds_says_so(TestStore db) {
-    Who who = holder(db, MANAGER);
+  void a_duty_of_a_vacant_post_reports_the_vacancy(TestStore db) {
+    TenantUser who = holder(db, MANAGER);
     String reference = refer(db, who);
     assertEquals(
         List.of(Optional.of("Nobody holds this post")),
         due(db, who, reference).stream()
-            .filter(its -> its.rule().equals("NS-H-01"))
-            .map(Lists.WorkRow::nobody)
+            .filter(workRow -> workRow.rule().equals("NS-H-01"))
+            .map(ListRows.WorkRow::nobody)
             .toList());
     holder(db, DIRECTOR);
     assertEquals(
         List.of("Northshire Police"),
-        casework(db).lists().dueWithNobody(who).stream().map(Lists.WorkRow::owesName).toList(),
+        casework(db).lists().unassignedWork(who).stream().map(ListRows.WorkRow::owesName).toList(),
         "nobody of the police is known here, and somebody is the director now");
     Appointment last =
         new Appointment(DIRECTOR, "council", new HoldsPost("director"), SINCE, Optional.empty());
-    Lists.Left left = casework(db).lists().leftBy(who, last, Civil.dayOf(NOW));
+    ListRows.LeftVacant left = casework(db).lists().leftVacantBy(who, last, LondonTime.dayOf(NOW));
     assertEquals(
         List.of("NS-H-01", "NS-H-06", "NS-H-07"),
-        left.due().stream().map(Lists.WorkRow::rule).toList());
+        left.due().stream().map(ListRows.WorkRow::rule).toList());
     assertTrue(left.seats().stream().anyMatch(s -> s.contains("Review Panel")), left.toString());
   }
 }

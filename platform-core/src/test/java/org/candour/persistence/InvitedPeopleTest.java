@@ -14,34 +14,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.candour.body.appointment.Covering;
+import org.candour.body.appointment.CoverPeriod;
 import org.candour.body.appointment.Holding;
 import org.candour.body.appointment.HoldsPost;
 import org.candour.body.appointment.WorksFor;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.mail.OutgoingMail;
-import org.candour.casework.mail.WrittenMail;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.mail.MailOutbox;
+import org.candour.casework.mail.RenderedMail;
 import org.candour.casework.people.AccountProfile;
-import org.candour.casework.people.ComingIn;
-import org.candour.casework.people.FirstPeople;
+import org.candour.casework.people.InitialAppointmentService;
+import org.candour.casework.people.InvitationAcceptance;
 import org.candour.casework.people.PeopleView;
 import org.candour.casework.record.PeopleHistory;
-import org.candour.casework.record.Refused;
+import org.candour.casework.record.RefusedCommandView;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Policies;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.secret.Secret;
 import org.candour.casework.store.PersonRow;
 import org.candour.criteria.Value;
-import org.candour.engine.Members;
+import org.candour.engine.NominatedGroupFixture;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.PersonRecords;
-import org.candour.engine.retention.RetentionStanding;
-import org.candour.journal.Happening.AppointmentEnded;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.journal.JournalEvent.AppointmentEnded;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
@@ -58,21 +58,22 @@ class InvitedPeopleTest {
   private static final PersonId EVE = new PersonId("eve");
   private static final Holding WORKS = new WorksFor("council");
 
-  private record Place(TestStore db, Instant now) {
+  private record Fixture(TestStore db, Instant now) {
     Casework casework() {
-      return new Casework(db.store(), new Policies(new PeopleTest.Texts()), () -> now);
+      return new Casework(
+          db.store(), new ReferenceDataCache(new MemberCountRequirementsTest.Texts()), () -> now);
     }
 
-    Place after(Duration time) {
-      return new Place(db, now.plus(time));
+    Fixture after(Duration time) {
+      return new Fixture(db, now.plus(time));
     }
 
-    Who ann() {
-      return new Who(db.here(), ANN);
+    TenantUser ann() {
+      return new TenantUser(db.here(), ANN);
     }
 
     Outcome<PeopleView> does(Command.OnPeople command) {
-      return casework().people().on(ann(), command, Terms.now());
+      return casework().people().execute(ann(), command, CommandOptions.now());
     }
 
     PeopleView view() {
@@ -80,18 +81,21 @@ class InvitedPeopleTest {
     }
 
     Optional<Caller> caller(PersonId person) {
-      return casework().partnerships().standing(new Who(db.here(), person));
+      return casework().partnerships().resolveCaller(new TenantUser(db.here(), person));
     }
 
-    List<WrittenMail> mails() {
-      OutgoingMail outgoing =
-          new OutgoingMail(db.store(), new Policies(new PeopleTest.Texts()), () -> now);
-      List<WrittenMail> all = new ArrayList<>();
-      for (Optional<WrittenMail> next = outgoing.next(db.here());
+    List<RenderedMail> mails() {
+      MailOutbox outgoing =
+          new MailOutbox(
+              db.store(),
+              new ReferenceDataCache(new MemberCountRequirementsTest.Texts()),
+              () -> now);
+      List<RenderedMail> all = new ArrayList<>();
+      for (Optional<RenderedMail> next = outgoing.next(db.here());
           next.isPresent();
           next = outgoing.next(db.here())) {
         all.add(next.get());
-        outgoing.sent(next.get());
+        outgoing.markSent(next.get());
       }
       return all;
     }
@@ -102,25 +106,28 @@ class InvitedPeopleTest {
       return link(mails().get(0));
     }
 
-    Outcome<ComingIn.Found> comesIn(PersonId person, Secret link) {
-      return comesIn(person, verified("ben@example.org"), link);
+    Outcome<InvitationAcceptance.Found> acceptInvitation(PersonId person, Secret link) {
+      return acceptInvitation(person, verified("ben@example.org"), link);
     }
 
-    Outcome<ComingIn.Found> comesIn(PersonId person, AccountProfile profile, Secret link) {
-      return casework().comingIn().comeIn(new Who(db.here(), person), profile, link);
+    Outcome<InvitationAcceptance.Found> acceptInvitation(
+        PersonId person, AccountProfile profile, Secret link) {
+      return casework()
+          .invitationAcceptance()
+          .acceptInvitation(new TenantUser(db.here(), person), profile, link);
     }
 
     /** Follows the link with another address, and returns the id of the resulting request. */
     long requests(PersonId account, String address, Secret link) {
-      assertThat(done(comesIn(account, verified(address), link)).standing())
-          .isEqualTo(ComingIn.Standing.WAITING);
+      assertThat(done(acceptInvitation(account, verified(address), link)).standing())
+          .isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
       return view().roster().accountRequest(waiting(), account).orElseThrow().place();
     }
 
-    ComingIn.Standing standing(PersonId account, Secret link) {
+    InvitationAcceptance.LinkStatus linkStatus(PersonId account, Secret link) {
       return casework()
-          .comingIn()
-          .find(new Who(db.here(), account), AccountProfile.UNKNOWN, link)
+          .invitationAcceptance()
+          .find(new TenantUser(db.here(), account), AccountProfile.UNKNOWN, link)
           .orElseThrow()
           .standing();
     }
@@ -129,23 +136,27 @@ class InvitedPeopleTest {
       return casework().record().ofPartnership(ann()).orElseThrow();
     }
 
-    ComingIn.Standing standing(Secret link) {
-      return casework().comingIn().find(db.here(), link).orElseThrow().standing();
+    InvitationAcceptance.LinkStatus linkStatus(Secret link) {
+      return casework().invitationAcceptance().find(db.here(), link).orElseThrow().standing();
     }
 
     PersonId waiting() {
-      return view().roster().people().stream().filter(InvitedPerson::is).findFirst().orElseThrow();
+      return view().roster().people().stream()
+          .filter(InvitedPerson::isProvisional)
+          .findFirst()
+          .orElseThrow();
     }
   }
 
   /** Ann is the business unit. */
-  private static Place begun(TestStore db) {
+  private static Fixture begun(TestStore db) {
     Command.Appoint runs =
         new Command.Appoint(
             ANN, "council", new HoldsPost("manager"), TODAY, Optional.empty(), Map.of());
-    new FirstPeople(db.store(), new Policies(new PeopleTest.Texts()), () -> NOW)
-        .appoint(db.here(), List.of(new FirstPeople.First("Ann Carter", runs)));
-    return new Place(db, NOW);
+    new InitialAppointmentService(
+            db.store(), new ReferenceDataCache(new MemberCountRequirementsTest.Texts()), () -> NOW)
+        .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann Carter", runs)));
+    return new Fixture(db, NOW);
   }
 
   private static Command.InvitePerson invite(String address, Holding what, boolean handOver) {
@@ -157,7 +168,9 @@ class InvitedPeopleTest {
         what,
         TODAY.minusDays(3),
         Optional.empty(),
-        what.equals(Members.LAY) ? Map.of(Members.INTEREST, new Value.YesNo(false)) : Map.of(),
+        what.equals(NominatedGroupFixture.LAY)
+            ? Map.of(NominatedGroupFixture.INTEREST, new Value.YesNo(false))
+            : Map.of(),
         handOver);
   }
 
@@ -166,29 +179,29 @@ class InvitedPeopleTest {
         Map.of("name", "Benjamin Fields", "email", address, "email_verified", true));
   }
 
-  private static Secret link(WrittenMail mail) {
+  private static Secret link(RenderedMail mail) {
     String door = mail.door().orElseThrow();
     return Secret.of(door.substring(door.lastIndexOf('/') + 1)).orElseThrow();
   }
 
   private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> it) {
-      return it.now();
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
     }
     throw new AssertionError(outcome);
   }
 
   private static String refused(Outcome<?> outcome) {
-    if (outcome instanceof Outcome.Refused<?> it) {
-      return it.reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+    if (outcome instanceof Outcome.Refused<?> refused) {
+      return refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
     }
     throw new AssertionError(outcome);
   }
 
   @Test
-  void holds_nothing_until_they_come_in_and_then_all_that_was_appointed_for_them(TestStore db) {
-    Place place = begun(db);
-    Secret link = place.invited(Members.LAY);
+  void has_no_role_until_they_accept_and_then_has_all_their_appointments(TestStore db) {
+    Fixture place = begun(db);
+    Secret link = place.invited(NominatedGroupFixture.LAY);
     PersonId waiting = place.waiting();
     done(
         place.does(
@@ -197,11 +210,12 @@ class InvitedPeopleTest {
     assertEquals(Optional.empty(), place.caller(waiting));
     assertEquals(1, db.get(tx -> tx.appointments().all(db.here())).size(), "Ann's alone");
     assertTrue(
-        place.view().vacancies().stream().anyMatch(one -> one.seat().equals("lay")), "vacant");
+        place.view().vacancies().stream().anyMatch(vacancy -> vacancy.seat().equals("lay")),
+        "vacant");
 
-    Place later = place.after(Duration.ofDays(2));
-    assertEquals(ComingIn.Standing.OPEN, later.standing(link));
-    done(later.comesIn(BEN, link));
+    Fixture later = place.after(Duration.ofDays(2));
+    assertEquals(InvitationAcceptance.LinkStatus.OPEN, later.linkStatus(link));
+    done(later.acceptInvitation(BEN, link));
     Caller ben = later.caller(BEN).orElseThrow();
     assertEquals("Ben Field", ben.name());
     assertEquals(List.of("Lay member"), ben.capacities());
@@ -212,16 +226,17 @@ class InvitedPeopleTest {
             .map(held -> held.appointment().from())
             .toList(),
         "from the day on which they came in");
-    assertEquals(Optional.of("01632 960 001"), later.view().roster().reach(BEN).telephone());
+    assertEquals(
+        Optional.of("01632 960 001"), later.view().roster().contactDetails(BEN).telephone());
     assertFalse(later.view().roster().people().contains(waiting));
     assertTrue(later.casework().record().ofPartnership(later.ann()).orElseThrow().chainHolds());
   }
 
   @Test
   void is_told_the_name_of_the_partnership_and_no_other(TestStore db) {
-    Place place = begun(db);
+    Fixture place = begun(db);
     done(place.does(invite(" Ben Field <ben@example.org>", WORKS, false)));
-    WrittenMail mail = place.mails().get(0);
+    RenderedMail mail = place.mails().get(0);
     assertEquals("ben@example.org", mail.address());
     assertEquals("You are invited to " + mail.from(), mail.subject());
     String all = mail.subject() + mail.parts() + mail.name();
@@ -233,34 +248,36 @@ class InvitedPeopleTest {
   @DisplayName("by a link that")
   class ByALink {
     @Test
-    void was_used_lets_nobody_else_in_and_the_business_unit_sees_who_tried(TestStore db) {
-      Place place = begun(db);
+    void was_used_cannot_be_reused_and_the_business_unit_sees_who_tried(TestStore db) {
+      Fixture place = begun(db);
       Secret link = place.invited(WORKS);
-      done(place.comesIn(BEN, link));
-      assertEquals(ComingIn.Standing.USED, place.standing(link));
-      refused(place.comesIn(EVE, link));
+      done(place.acceptInvitation(BEN, link));
+      assertEquals(InvitationAcceptance.LinkStatus.USED, place.linkStatus(link));
+      refused(place.acceptInvitation(EVE, link));
       assertEquals(Optional.empty(), place.caller(EVE));
       assertEquals(Map.of(BEN, NOW), place.view().tried());
-      Refused seen = place.casework().record().refusals(place.ann(), 1).orElseThrow().rows().get(0);
+      RefusedCommandView seen =
+          place.casework().record().refusals(place.ann(), 1).orElseThrow().rows().get(0);
       assertEquals("Come in by an invitation", seen.wanted());
     }
 
     @Test
-    void was_replaced_has_ended_or_was_withdrawn_says_so(TestStore db) {
-      Place place = begun(db);
+    void was_replaced_expired_or_withdrawn_is_told_why(TestStore db) {
+      Fixture place = begun(db);
       Secret first = place.invited(WORKS);
       done(place.does(new Command.InviteAgain(place.waiting(), false)));
       Secret second = link(place.mails().get(0));
-      assertEquals(ComingIn.Standing.REPLACED, place.standing(first));
-      refused(place.comesIn(BEN, first));
-      assertEquals(ComingIn.Standing.OPEN, place.after(Duration.ofDays(7)).standing(second));
-      Place late = place.after(Duration.ofDays(8));
-      assertEquals(ComingIn.Standing.ENDED, late.standing(second));
-      refused(late.comesIn(BEN, second));
+      assertEquals(InvitationAcceptance.LinkStatus.REPLACED, place.linkStatus(first));
+      refused(place.acceptInvitation(BEN, first));
+      assertEquals(
+          InvitationAcceptance.LinkStatus.OPEN, place.after(Duration.ofDays(7)).linkStatus(second));
+      Fixture late = place.after(Duration.ofDays(8));
+      assertEquals(InvitationAcceptance.LinkStatus.ENDED, late.linkStatus(second));
+      refused(late.acceptInvitation(BEN, second));
       PersonId waiting = place.waiting();
       done(place.does(new Command.WithdrawInvitation(waiting)));
-      assertEquals(ComingIn.Standing.WITHDRAWN, place.standing(second));
-      refused(place.comesIn(BEN, second));
+      assertEquals(InvitationAcceptance.LinkStatus.WITHDRAWN, place.linkStatus(second));
+      refused(place.acceptInvitation(BEN, second));
       refused(place.does(new Command.InviteAgain(waiting, false)));
       assertFalse(place.view().roster().people().contains(waiting));
       assertEquals(Optional.empty(), place.caller(BEN));
@@ -268,20 +285,20 @@ class InvitedPeopleTest {
 
     @Test
     void is_handed_over_where_no_mail_is_sent(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       PeopleView made = done(place.does(invite("ben@example.org", WORKS, true)));
       assertEquals(List.of(), place.mails());
       assertEquals(Optional.empty(), place.view().link(), "it is shown once");
-      done(place.comesIn(BEN, made.link().orElseThrow().secret()));
+      done(place.acceptInvitation(BEN, made.link().orElseThrow().secret()));
       assertTrue(place.caller(BEN).isPresent());
     }
 
     @Test
-    void is_for_another_is_refused_to_whoever_made_it_or_is_here(TestStore db) {
-      Place place = begun(db);
+    void is_for_another_person_is_refused_to_its_creator_and_existing_users(TestStore db) {
+      Fixture place = begun(db);
       Secret link = place.invited(WORKS);
-      assertTrue(refused(place.comesIn(ANN, link)).contains("You hold something"));
-      assertEquals(ComingIn.Standing.OPEN, place.standing(link));
+      assertTrue(refused(place.acceptInvitation(ANN, link)).contains("You hold something"));
+      assertEquals(InvitationAcceptance.LinkStatus.OPEN, place.linkStatus(link));
     }
   }
 
@@ -294,15 +311,15 @@ class InvitedPeopleTest {
 
     @Test
     void has_the_invited_address_in_other_capitals_gets_access_at_once(TestStore db) {
-      Place place = begun(db);
-      done(place.comesIn(BEN, verified("Ben@EXAMPLE.org"), place.invited(WORKS)));
+      Fixture place = begun(db);
+      done(place.acceptInvitation(BEN, verified("Ben@EXAMPLE.org"), place.invited(WORKS)));
       assertThat(place.caller(BEN)).isPresent();
       assertThat(place.view().roster().accountRequests()).isEmpty();
     }
 
     @Test
     void has_a_different_unverified_or_missing_address_gets_no_access(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       Secret link = place.invited(WORKS);
       List<AccountProfile> profiles =
           List.of(
@@ -313,8 +330,8 @@ class InvitedPeopleTest {
               AccountProfile.UNKNOWN);
       for (AccountProfile profile : profiles) {
         PersonId account = new PersonId("account-" + profiles.indexOf(profile));
-        assertThat(done(place.comesIn(account, profile, link)).standing())
-            .isEqualTo(ComingIn.Standing.WAITING);
+        assertThat(done(place.acceptInvitation(account, profile, link)).standing())
+            .isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
         assertThat(place.caller(account)).isEmpty();
         assertThat(place.casework().partnerships().of(account)).isEmpty();
         assertThat(place.view().roster().knows(account)).isFalse();
@@ -324,13 +341,14 @@ class InvitedPeopleTest {
 
     @Test
     void is_confirmed_gets_the_role_even_after_the_link_has_expired(TestStore db) {
-      Place place = begun(db);
-      Secret link = place.invited(Members.LAY);
+      Fixture place = begun(db);
+      Secret link = place.invited(NominatedGroupFixture.LAY);
       long request = place.requests(BEN, OTHER, link);
       assertThat(place.requests(BEN, OTHER, link)).as("asking twice").isEqualTo(request);
-      Place later = place.after(Duration.ofDays(9));
-      assertThat(later.standing(BEN, link)).isEqualTo(ComingIn.Standing.WAITING);
-      assertThat(refused(later.comesIn(EVE, verified(STRANGER), link))).contains("has ended");
+      Fixture later = place.after(Duration.ofDays(9));
+      assertThat(later.linkStatus(BEN, link)).isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
+      assertThat(refused(later.acceptInvitation(EVE, verified(STRANGER), link)))
+          .contains("has ended");
 
       done(later.does(new Command.ConfirmAccount(request)));
 
@@ -339,38 +357,39 @@ class InvitedPeopleTest {
       assertThat(history.chainHolds()).isTrue();
       assertThat(history.entries())
           .filteredOn(entry -> entry.place() >= request)
-          .extracting(entry -> entry.stamp().by().person() + ": " + history.words().title(entry))
+          .extracting(
+              entry -> entry.stamp().by().person() + ": " + history.entryFormatter().title(entry))
           .containsExactly(
               BEN + ": Account confirmation requested for Ben Field",
               "ann: Account confirmed for Ben Field",
               "ann: Ben Field came in by their invitation");
       assertThat(later.after(Duration.ofHours(1)).mails())
-          .extracting(WrittenMail::address)
+          .extracting(RenderedMail::address)
           .containsExactly("ben@example.org");
     }
 
     @Test
     void is_waiting_is_reported_to_the_business_unit_without_personal_text(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       done(place.does(new Command.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
       Secret link = place.invited(WORKS);
       place.requests(BEN, OTHER, link);
       place.requests(EVE, STRANGER, link);
 
-      List<WrittenMail> mails = place.after(Duration.ofHours(1)).mails();
+      List<RenderedMail> mails = place.after(Duration.ofHours(1)).mails();
 
-      assertThat(mails).extracting(WrittenMail::address).containsExactly("ann@example.org");
+      assertThat(mails).extracting(RenderedMail::address).containsExactly("ann@example.org");
       assertThat(mails.get(0).subject()).endsWith("Confirm or decline an account");
       assertThat(mails.get(0).parts().toString()).doesNotContain("Ben", "Field", "@");
     }
 
     @Test
     void belongs_to_a_stranger_cannot_lock_out_the_invited_person(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       Secret link = place.invited(WORKS);
       long stranger = place.requests(EVE, STRANGER, link);
 
-      done(place.comesIn(BEN, link));
+      done(place.acceptInvitation(BEN, link));
 
       assertThat(place.caller(BEN)).isPresent();
       assertThat(place.view().roster().pendingAccounts()).isEmpty();
@@ -380,26 +399,27 @@ class InvitedPeopleTest {
 
     @Test
     void is_declined_loses_the_link_and_the_invited_address_gets_a_new_one(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       Secret forwarded = place.invited(WORKS);
       long stranger = place.requests(EVE, STRANGER, forwarded);
 
       done(place.does(new Command.DeclineAccount(stranger, false)));
 
-      assertThat(place.standing(EVE, forwarded)).isEqualTo(ComingIn.Standing.DECLINED);
-      refused(place.comesIn(EVE, verified(STRANGER), forwarded));
-      refused(place.comesIn(new PersonId("another"), verified(STRANGER), forwarded));
+      assertThat(place.linkStatus(EVE, forwarded))
+          .isEqualTo(InvitationAcceptance.LinkStatus.DECLINED);
+      refused(place.acceptInvitation(EVE, verified(STRANGER), forwarded));
+      refused(place.acceptInvitation(new PersonId("another"), verified(STRANGER), forwarded));
       assertThat(refused(place.does(new Command.ConfirmAccount(stranger)))).contains(NOT_WAITING);
-      WrittenMail mail = place.mails().get(0);
+      RenderedMail mail = place.mails().get(0);
       assertThat(mail.address()).isEqualTo("ben@example.org");
-      done(place.comesIn(BEN, link(mail)));
+      done(place.acceptInvitation(BEN, link(mail)));
       assertThat(place.caller(BEN)).isPresent();
       assertThat(place.caller(EVE)).isEmpty();
     }
 
     @Test
     void waits_beside_a_stranger_can_be_confirmed_after_the_stranger_is_declined(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       Secret link = place.invited(WORKS);
       long invitee = place.requests(BEN, OTHER, link);
       done(place.does(new Command.DeclineAccount(place.requests(EVE, STRANGER, link), false)));
@@ -412,7 +432,7 @@ class InvitedPeopleTest {
 
     @Test
     void is_confirmed_at_the_same_time_as_another_shares_the_role_with_nobody(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       Secret link = place.invited(WORKS);
       List<CompletableFuture<Outcome<PeopleView>>> decisions =
           List.of(place.requests(BEN, OTHER, link), place.requests(EVE, STRANGER, link)).stream()
@@ -432,54 +452,54 @@ class InvitedPeopleTest {
 
     @Test
     void is_verified_for_the_address_later_need_not_wait_any_longer(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       Secret link = place.invited(WORKS);
-      done(place.comesIn(BEN, AccountProfile.UNKNOWN, link));
-      done(place.comesIn(BEN, link));
+      done(place.acceptInvitation(BEN, AccountProfile.UNKNOWN, link));
+      done(place.acceptInvitation(BEN, link));
       assertThat(place.caller(BEN)).isPresent();
       assertThat(place.view().roster().pendingAccounts()).isEmpty();
     }
 
     @Test
     void waits_on_a_withdrawn_invitation_cannot_be_confirmed(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       Secret link = place.invited(WORKS);
       long request = place.requests(BEN, OTHER, link);
       done(place.does(new Command.WithdrawInvitation(place.waiting())));
       assertThat(refused(place.does(new Command.ConfirmAccount(request)))).contains(NOT_WAITING);
       assertThat(refused(place.does(new Command.DeclineAccount(1, false)))).contains(NOT_WAITING);
-      assertThat(place.standing(BEN, link)).isEqualTo(ComingIn.Standing.WITHDRAWN);
+      assertThat(place.linkStatus(BEN, link)).isEqualTo(InvitationAcceptance.LinkStatus.WITHDRAWN);
     }
 
     @Test
     void is_the_confirming_users_own_cannot_be_confirmed(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       done(place.does(new Command.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
       Secret link = place.invited(WORKS);
       long annsSecond = place.requests(new PersonId("ann-2"), "ANN@example.org", link);
       Command.ConfirmAccount eves = new Command.ConfirmAccount(place.requests(EVE, STRANGER, link));
-      Who eve = new Who(db.here(), EVE);
+      TenantUser eve = new TenantUser(db.here(), EVE);
       assertThat(refused(place.does(new Command.ConfirmAccount(annsSecond))))
           .contains("your own account");
-      assertThat(place.casework().people().on(eve, eves, Terms.now()))
+      assertThat(place.casework().people().execute(eve, eves, CommandOptions.now()))
           .isInstanceOf(Outcome.NotFound.class);
 
       appointEve(place, new HoldsPost("manager"));
 
-      assertThat(refused(place.casework().people().on(eve, eves, Terms.now())))
+      assertThat(refused(place.casework().people().execute(eve, eves, CommandOptions.now())))
           .contains("your own account");
       assertThat(refused(place.does(eves))).contains("already has a role");
     }
 
     @Test
     void is_waiting_is_decided_by_the_business_unit_only(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       long request = place.requests(BEN, OTHER, place.invited(WORKS));
       appointEve(place, WORKS);
-      Who eve = new Who(db.here(), EVE);
+      TenantUser eve = new TenantUser(db.here(), EVE);
       for (Command.OnPeople decision :
           List.of(new Command.ConfirmAccount(request), new Command.DeclineAccount(request, true))) {
-        assertThat(refused(place.casework().people().on(eve, decision, Terms.now())))
+        assertThat(refused(place.casework().people().execute(eve, decision, CommandOptions.now())))
             .contains("Only the business unit");
       }
       assertThat(place.casework().people().accountsToConfirm(eve)).isZero();
@@ -488,7 +508,7 @@ class InvitedPeopleTest {
 
     @Test
     void has_its_name_and_address_stored_where_erasure_and_retention_reach_them(TestStore db) {
-      Place place = begun(db);
+      Fixture place = begun(db);
       long request = place.requests(EVE, STRANGER, place.invited(WORKS));
       PeopleHistory history = place.history();
       assertThat(history.stored())
@@ -497,14 +517,18 @@ class InvitedPeopleTest {
       List<Command.Erase.Answer> stored =
           PersonRecords.in(history.entries()).entries().get(place.waiting()).stream()
               .filter(entry -> entry.place() == request)
-              .flatMap(entry -> RetentionStanding.personal(entry).stream())
+              .flatMap(entry -> RetentionStatus.personal(entry).stream())
               .map(value -> new Command.Erase.Answer(value.place(), value.field()))
               .toList();
       assertThat(stored).hasSize(2);
 
       Command.Erase erase = new Command.Erase(stored, "She asked for it.");
       done(
-          place.casework().people().on(place.ann(), erase, Terms.now().having(place.view().tag())));
+          place
+              .casework()
+              .people()
+              .execute(
+                  place.ann(), erase, CommandOptions.now().withVersionTag(place.view().tag())));
 
       AccountRequest erased = place.view().roster().accountRequest(request).orElseThrow();
       assertThat(erased.name()).isEmpty();
@@ -512,7 +536,7 @@ class InvitedPeopleTest {
       assertThat(place.history().chainHolds()).isTrue();
     }
 
-    private void appointEve(Place place, Holding role) {
+    private void appointEve(Fixture place, Holding role) {
       done(place.does(new Command.NamePerson(EVE, "Eve Frost", Optional.empty())));
       done(
           place.does(new Command.Appoint(EVE, "council", role, TODAY, Optional.empty(), Map.of())));
@@ -523,16 +547,16 @@ class InvitedPeopleTest {
   @DisplayName("by an address that")
   class ByAnAddress {
     @Test
-    void is_none_is_refused(TestStore db) {
-      Place place = begun(db);
+    void is_invalid_is_refused(TestStore db) {
+      Fixture place = begun(db);
       for (String address : List.of("", "ben", "ben@example", "ben@exa mple.org", "ben,@x.org")) {
         assertTrue(refused(place.does(invite(address, WORKS, false))).contains("email"), address);
       }
     }
 
     @Test
-    void somebody_has_is_refused_with_what_to_do(TestStore db) {
-      Place place = begun(db);
+    void is_already_in_use_is_refused_with_a_remedy(TestStore db) {
+      Fixture place = begun(db);
       place.invited(WORKS);
       assertTrue(
           refused(place.does(invite("BEN@example.org", WORKS, false)))
@@ -549,30 +573,30 @@ class InvitedPeopleTest {
   }
 
   @Test
-  void has_their_seat_kept_for_them(TestStore db) {
-    Place place = begun(db);
-    place.invited(Members.LAY);
+  void has_their_seat_reserved(TestStore db) {
+    Fixture place = begun(db);
+    place.invited(NominatedGroupFixture.LAY);
     done(place.does(new Command.NamePerson(EVE, "Eve Lane")));
     Command.Appoint same =
         new Command.Appoint(
             EVE,
             "council",
-            Members.LAY,
+            NominatedGroupFixture.LAY,
             TODAY,
             Optional.empty(),
-            Map.of(Members.INTEREST, new Value.YesNo(false)));
+            Map.of(NominatedGroupFixture.INTEREST, new Value.YesNo(false)));
     assertTrue(refused(place.does(same)).contains("is full"));
     done(place.does(new Command.WithdrawInvitation(place.waiting())));
     done(place.does(same));
   }
 
   @Test
-  void comes_back_as_who_they_were(TestStore db) {
-    Place place = begun(db);
-    done(place.comesIn(BEN, place.invited(WORKS)));
+  void keeps_their_identity_when_they_return(TestStore db) {
+    Fixture place = begun(db);
+    done(place.acceptInvitation(BEN, place.invited(WORKS)));
     String held =
         place.view().roster().held().stream()
-            .filter(one -> one.appointment().person().equals(BEN))
+            .filter(appointmentStatus -> appointmentStatus.appointment().person().equals(BEN))
             .findFirst()
             .orElseThrow()
             .id();
@@ -581,32 +605,37 @@ class InvitedPeopleTest {
             new Command.EndAppointment(
                 held, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty())));
     assertEquals(Optional.empty(), place.caller(BEN));
-    Place later = place.after(Duration.ofDays(9));
+    Fixture later = place.after(Duration.ofDays(9));
     done(later.does(invite("ben.field@example.org", WORKS, false)));
-    done(later.comesIn(BEN, verified("ben.field@example.org"), link(later.mails().get(0))));
+    done(
+        later.acceptInvitation(BEN, verified("ben.field@example.org"), link(later.mails().get(0))));
     assertTrue(later.caller(BEN).isPresent());
     assertEquals(Optional.of("ben.field@example.org"), later.view().roster().address(BEN));
   }
 
   @Test
-  void is_reached_by_what_an_erasure_takes_away(TestStore db) {
-    Place place = begun(db);
-    done(place.comesIn(BEN, place.invited(WORKS)));
-    Covering cover = new Covering(ANN, TODAY, TODAY.plusDays(5));
-    Command.SayHowToReach said =
+  void has_contact_details_that_an_erasure_removes(TestStore db) {
+    Fixture place = begun(db);
+    done(place.acceptInvitation(BEN, place.invited(WORKS)));
+    CoverPeriod cover = new CoverPeriod(ANN, TODAY, TODAY.plusDays(5));
+    Command.SayHowToReach sayHowToReach =
         new Command.SayHowToReach(BEN, Optional.of("07700 900 982"), Optional.of(cover));
     PeopleView view =
-        done(place.casework().people().on(new Who(db.here(), BEN), said, Terms.now()));
+        done(
+            place
+                .casework()
+                .people()
+                .execute(new TenantUser(db.here(), BEN), sayHowToReach, CommandOptions.now()));
     assertEquals(Optional.of(cover), row(db, BEN).cover());
     assertTrue(
         refused(
                 place
                     .casework()
                     .people()
-                    .on(
-                        new Who(db.here(), BEN),
+                    .execute(
+                        new TenantUser(db.here(), BEN),
                         new Command.SayHowToReach(ANN, Optional.empty(), Optional.empty()),
-                        Terms.now()))
+                        CommandOptions.now()))
             .contains("kept by its business unit"),
         "of themself alone");
     String bytes =
@@ -630,30 +659,30 @@ class InvitedPeopleTest {
         place
             .casework()
             .people()
-            .on(
+            .execute(
                 place.ann(),
                 new Command.Erase(all, "He asked for it."),
-                Terms.now().having(view.tag())));
+                CommandOptions.now().withVersionTag(view.tag())));
     assertEquals(new PersonRow(BEN, "Name erased"), row(db, BEN));
     assertFalse(db.get(tx -> tx.appointments().people(db.here())).toString().contains("Field"));
   }
 
   private static PersonRow row(TestStore db, PersonId person) {
     return db.get(tx -> tx.appointments().people(db.here())).stream()
-        .filter(one -> one.person().equals(person))
+        .filter(personRow -> personRow.person().equals(person))
         .findFirst()
         .orElseThrow();
   }
 
   @Test
-  void is_covered_for_by_somebody_who_is_here_for_days_to_come(TestStore db) {
-    Place place = begun(db);
-    done(place.comesIn(BEN, place.invited(WORKS)));
+  void can_be_covered_by_a_current_user_for_future_days(TestStore db) {
+    Fixture place = begun(db);
+    done(place.acceptInvitation(BEN, place.invited(WORKS)));
     Map.of(
-            new Covering(BEN, TODAY, TODAY), "nobody covers for themself",
-            new Covering(EVE, TODAY, TODAY), "who holds something",
-            new Covering(ANN, TODAY, TODAY.minusDays(1)), "on or after the first",
-            new Covering(ANN, TODAY.minusDays(9), TODAY.minusDays(1)), "today or later")
+            new CoverPeriod(BEN, TODAY, TODAY), "nobody covers for themself",
+            new CoverPeriod(EVE, TODAY, TODAY), "who holds something",
+            new CoverPeriod(ANN, TODAY, TODAY.minusDays(1)), "on or after the first",
+            new CoverPeriod(ANN, TODAY.minusDays(9), TODAY.minusDays(1)), "today or later")
         .forEach(
             (cover, says) ->
                 assertTrue(

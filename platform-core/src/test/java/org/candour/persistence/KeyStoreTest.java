@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import org.candour.persistence.row.Address;
+import org.candour.persistence.row.JdbcUrl;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -24,7 +24,7 @@ class KeyStoreTest {
   private static final String PASSWORD = "javax.net.ssl.keyStorePassword";
 
   @BeforeAll
-  static void makeOne(@TempDir Path folder) throws Exception {
+  static void installKeyStore(@TempDir Path folder) throws Exception {
     String store = folder.resolve("server.p12").toString();
     Process keytool =
         new ProcessBuilder(
@@ -41,21 +41,21 @@ class KeyStoreTest {
   }
 
   @AfterAll
-  static void forgetIt() {
+  static void removeKeyStore() {
     System.clearProperty(STORE);
     System.clearProperty(PASSWORD);
   }
 
   @Test
-  void the_database_still_lets_the_service_in(TestStore db) throws Exception {
+  void the_service_can_still_connect_to_the_database(TestStore db) throws Exception {
     try (Connection connection = db.server().asRuntimeUser()) {
       assertTrue(connection.isValid(1));
     }
   }
 
   @Test
-  void no_address_offers_its_certificate() {
+  void no_jdbc_url_offers_its_certificate() {
     assertTrue(
-        Address.complete("jdbc:mysql://host/candour").contains("fallbackToSystemKeyStore=false"));
+        JdbcUrl.complete("jdbc:mysql://host/candour").contains("fallbackToSystemKeyStore=false"));
   }
 }

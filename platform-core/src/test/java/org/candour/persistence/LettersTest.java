@@ -10,14 +10,14 @@ import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.letters.LetterKind;
-import org.candour.casework.request.Policies;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.ReadKind;
 import org.candour.criteria.Value;
 import org.candour.engine.Northshire;
 import org.candour.pathway.Owner;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
-import org.candour.printing.WrittenPaper;
+import org.candour.persistence.LateAttendanceCorrectionTest.DecidedCase;
+import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
+import org.candour.printing.GeneratedPaper;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -26,17 +26,17 @@ import org.junit.jupiter.api.Test;
 class LettersTest {
 
   /** The panel has decided, and the national panel must be notified of such reviews. */
-  private static Casework casework(Panel at) {
+  private static Casework casework(PanelFixture at) {
     return new Casework(
         at.db().store(),
-        new Policies(
-            new InventedTexts(
-                Northshire.telling("notice", new Owner.Outside("The National Panel")))),
+        new ReferenceDataCache(
+            new StubPolicyTextService(
+                Northshire.notifying("notice", new Owner.Outside("The National Panel")))),
         at::now);
   }
 
-  private static Decided decided(TestStore db) {
-    Decided decided = Decided.on(db);
+  private static DecidedCase decided(TestStore db) {
+    DecidedCase decided = DecidedCase.on(db);
     decided
         .at()
         .onCase(
@@ -47,29 +47,29 @@ class LettersTest {
   }
 
   private static Optional<String> letter(
-      Decided its, String person, LetterKind kind, String agency) {
-    return casework(its.at())
+      DecidedCase decidedCase, String person, LetterKind kind, String agency) {
+    return casework(decidedCase.at())
         .letters()
-        .write(its.at().who(person), its.reference(), "review-1", kind, agency)
-        .map(WrittenPaper::toString);
+        .write(decidedCase.at().who(person), decidedCase.reference(), "review-1", kind, agency)
+        .map(GeneratedPaper::toString);
   }
 
   @Test
   void tells_the_national_panel_who_it_is_about_and_why_it_was_decided(TestStore db) {
-    Decided its = decided(db);
-    String letter = letter(its, "manager", LetterKind.NATIONAL, "").orElseThrow();
+    DecidedCase decidedCase = decided(db);
+    String letter = letter(decidedCase, "manager", LetterKind.NATIONAL, "").orElseThrow();
     assertTrue(letter.contains("To: The National Panel"), letter);
-    assertTrue(letter.contains(its.reference()), letter);
+    assertTrue(letter.contains(decidedCase.reference()), letter);
     assertTrue(letter.contains("Zoë O’Brien"), letter);
     assertTrue(letter.contains("It was serious."), letter);
     assertTrue(letter.contains("[TO FILL IN: who to ring, and the number]"), letter);
   }
 
   @Test
-  void names_nobody_to_an_agency_or_a_referrer_and_gives_no_reason_as_it_was_written(TestStore db) {
-    Decided its = decided(db);
+  void to_an_agency_or_a_referrer_has_no_names_or_verbatim_reasons(TestStore db) {
+    DecidedCase decidedCase = decided(db);
     for (LetterKind kind : List.of(LetterKind.AGENCY, LetterKind.REFERRER)) {
-      String letter = letter(its, "manager", kind, "police").orElseThrow();
+      String letter = letter(decidedCase, "manager", kind, "police").orElseThrow();
       assertTrue(letter.contains("(ZO)"), letter);
       assertTrue(letter.contains("What was decided, and why"), letter);
       assertTrue(letter.contains("[TO FILL IN: why, naming nobody]"), letter);
@@ -80,13 +80,14 @@ class LettersTest {
   }
 
   @Test
-  void is_for_those_alone_for_whom_the_case_opens_and_is_recorded(TestStore db) {
-    Decided its = decided(db);
-    its.at().holds("head", "schools");
-    assertEquals(Optional.empty(), letter(its, "head", LetterKind.REFERRER, ""));
-    assertEquals(Optional.empty(), letter(its, "manager", LetterKind.AGENCY, "schools"));
-    letter(its, "nurse", LetterKind.REFERRER, "");
-    String id = db.get(tx -> tx.cases().byReference(db.here(), its.reference())).orElseThrow().id();
+  void requires_access_to_the_case_and_is_logged(TestStore db) {
+    DecidedCase decidedCase = decided(db);
+    decidedCase.at().holds("head", "schools");
+    assertEquals(Optional.empty(), letter(decidedCase, "head", LetterKind.REFERRER, ""));
+    assertEquals(Optional.empty(), letter(decidedCase, "manager", LetterKind.AGENCY, "schools"));
+    letter(decidedCase, "nurse", LetterKind.REFERRER, "");
+    String id =
+        db.get(tx -> tx.cases().byReference(db.here(), decidedCase.reference())).orElseThrow().id();
     assertTrue(
         db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
             .anyMatch(
@@ -97,16 +98,26 @@ class LettersTest {
   }
 
   @Test
-  void to_the_national_panel_is_not_written_where_the_policy_tells_it_nothing(TestStore db) {
-    Decided its = decided(db);
-    Casework plain = its.at().casework();
+  void to_the_national_panel_is_not_written_unless_the_policy_notifies_it(TestStore db) {
+    DecidedCase decidedCase = decided(db);
+    Casework plain = decidedCase.at().casework();
     assertEquals(
         Optional.empty(),
         plain
             .letters()
-            .write(its.at().who("manager"), its.reference(), "review-1", LetterKind.NATIONAL, ""));
+            .write(
+                decidedCase.at().who("manager"),
+                decidedCase.reference(),
+                "review-1",
+                LetterKind.NATIONAL,
+                ""));
     assertTrue(
-        plain.letters().of(its.at().who("manager"), its.reference()).orElseThrow().to().stream()
+        plain
+            .letters()
+            .of(decidedCase.at().who("manager"), decidedCase.reference())
+            .orElseThrow()
+            .to()
+            .stream()
             .noneMatch(to -> to.kind() == LetterKind.NATIONAL));
   }
 }

@@ -12,40 +12,42 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Lists;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.ListRows;
 import org.candour.casework.store.DueRow;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
-import org.candour.spreadsheet.ListFile;
-import org.candour.spreadsheet.ReadBack;
+import org.candour.persistence.LateAttendanceCorrectionTest.DecidedCase;
+import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
+import org.candour.spreadsheet.SpreadsheetDownload;
+import org.candour.spreadsheet.WorkbookReadBack;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
 @DisplayName("A list as a spreadsheet")
 class ListFilesTest {
-  private static final Lists.Wanted ALL = new Lists.Wanted(false, Lists.Wanted.Due.ALL);
+  private static final ListRows.WorkFilter ALL =
+      new ListRows.WorkFilter(false, ListRows.WorkFilter.Due.ALL);
 
-  private static List<List<String>> rows(ListFile file) throws IOException {
-    List<List<String>> rows = ReadBack.rows(file.content(), 0);
+  private static List<List<String>> rows(SpreadsheetDownload file) throws IOException {
+    List<List<String>> rows = WorkbookReadBack.rows(file.content(), 0);
     return rows.subList(1, rows.size());
   }
 
-  private static List<String> column(ListFile file, int column) throws IOException {
+  private static List<String> column(SpreadsheetDownload file, int column) throws IOException {
     return rows(file).stream().map(row -> row.get(column)).toList();
   }
 
   @Test
   void has_every_case_once_the_newest_first_and_those_of_a_reference(TestStore db)
       throws IOException {
-    AskedCase at = AskedCase.referred(db);
-    Who ann = AskedCase.who(db, "ann");
-    Bulk.openCases(db, 0, 2_300);
+    RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
+    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    BulkCaseInserter.openCases(db, 0, 2_300);
     List<String> references = column(at.casework().lists().casesFile(ann, "", List.of()), 0);
     assertEquals(2_301, new HashSet<>(references).size());
     assertEquals(2_301, references.size());
-    List<String> bulk = references.stream().filter(one -> one.startsWith("B-")).toList();
+    List<String> bulk =
+        references.stream().filter(reference -> reference.startsWith("B-")).toList();
     assertEquals("B-2299", bulk.get(0));
     assertEquals("B-0", bulk.get(2_299));
     assertEquals(
@@ -59,10 +61,9 @@ class ListFilesTest {
   }
 
   @Test
-  void has_all_that_is_due_once_also_where_much_of_it_is_due_at_one_moment(TestStore db)
-      throws IOException {
-    AskedCase at = AskedCase.referred(db);
-    Who ann = AskedCase.who(db, "ann");
+  void has_every_deadline_once_even_when_many_share_a_timestamp(TestStore db) throws IOException {
+    RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
+    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
     List<DueRow> rows =
         IntStream.range(0, 2_500)
             .mapToObj(
@@ -79,7 +80,8 @@ class ListFilesTest {
             .toList();
     String id = db.openCase(db.here());
     db.run(tx -> tx.dueDates().replace(db.here(), id, rows));
-    for (Lists.Wanted wanted : List.of(ALL, new Lists.Wanted(true, Lists.Wanted.Due.WEEK))) {
+    for (ListRows.WorkFilter wanted :
+        List.of(ALL, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.WEEK))) {
       Map<String, Long> rules =
           rows(at.casework().lists().dueFile(ann, wanted)).stream()
               .map(row -> row.get(row.size() - 1))
@@ -91,15 +93,15 @@ class ListFilesTest {
   }
 
   @Test
-  void has_nothing_of_a_case_that_does_not_open(TestStore db) throws IOException {
-    Panel at = Panel.appointed(db);
-    String reference = Decided.referred(at);
+  void omits_cases_the_user_cannot_access(TestStore db) throws IOException {
+    PanelFixture at = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(at);
     at.holds("head", "schools");
-    Who head = at.who("head");
+    TenantUser head = at.who("head");
     assertEquals(List.of(), rows(at.casework().lists().casesFile(head, "", List.of())));
     assertEquals(List.of(), rows(at.casework().lists().casesFile(head, "", List.of(reference))));
     assertFalse(rows(at.casework().lists().dueFile(head, ALL)).toString().contains(reference));
-    Who manager = at.who("manager");
+    TenantUser manager = at.who("manager");
     assertEquals(1, rows(at.casework().lists().casesFile(manager, "", List.of())).size());
     assertTrue(rows(at.casework().lists().dueFile(manager, ALL)).toString().contains(reference));
   }

@@ -30,7 +30,7 @@ class MigrationsTest {
               + "|\\badd\\s+column\\b(?=[^,;]*\\bnot\\s+null\\b)(?![^,;]*\\bdefault\\b)");
 
   @Test
-  void neither_a_column_nor_the_chance_to_leave_one_out() throws Exception {
+  void it_neither_drops_a_column_nor_makes_one_mandatory() throws Exception {
     List<Path> all = migrations();
     assertFalse(all.isEmpty());
     assertEquals(List.of(), all.stream().filter(file -> has(file, TAKES)).toList());
@@ -38,7 +38,7 @@ class MigrationsTest {
 
   /** The driver caches the column count of a statement's result and fails if it grows. */
   @Test
-  void nor_the_width_of_all_columns_of_a_table() throws Exception {
+  void no_query_depends_on_the_column_count_of_a_table() throws Exception {
     assertEquals(
         List.of(),
         migrations().stream()

@@ -1,6 +1,6 @@
 package org.candour.persistence;
 
-import static org.candour.persistence.SaidOfAMeetingLaterTest.done;
+import static org.candour.persistence.LateAttendanceCorrectionTest.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,19 +11,19 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.candour.body.AttendanceClass;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
 import org.candour.casework.minutes.MinutesPaper;
 import org.candour.casework.minutes.MinutesPart;
 import org.candour.casework.minutes.MinutesView;
 import org.candour.casework.minutes.MinutesView.State;
 import org.candour.casework.store.Ids;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
+import org.candour.persistence.LateAttendanceCorrectionTest.DecidedCase;
+import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
 import org.candour.printing.PdfChecker;
-import org.candour.printing.Printer;
+import org.candour.printing.PdfPrinter;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
@@ -35,14 +35,14 @@ class MinutesTest {
   private static final String OTHER = "other-business";
 
   /** The panel has decided a case, with the director in the chair. */
-  private record Held(Decided decided, Panel at) {
-    static Held on(TestStore db) {
-      Decided decided = Decided.on(db);
-      return new Held(decided, decided.at());
+  private record Fixture(DecidedCase decided, PanelFixture at) {
+    static Fixture on(TestStore db) {
+      DecidedCase decided = DecidedCase.on(db);
+      return new Fixture(decided, decided.at());
     }
 
-    Held later(int minutes) {
-      return new Held(decided, at.minutes(60 + minutes));
+    Fixture later(int minutes) {
+      return new Fixture(decided, at.minutes(60 + minutes));
     }
 
     MinutesView seenBy(String person) {
@@ -56,12 +56,12 @@ class MinutesTest {
     Outcome<MinutesView> by(String person, Command.OnMinutes command) {
       return at.casework()
           .minutes()
-          .on(at.who(person), "panel", decided.meeting(), command, Terms.now());
+          .execute(at.who(person), "panel", decided.meeting(), command, CommandOptions.now());
     }
 
     MinutesView writes(String text) {
       MinutesPart part = seenBy("manager").part(OTHER).orElseThrow();
-      return done(by("manager", new Command.WriteMinutes(OTHER, text, part.mark())));
+      return done(by("manager", new Command.WriteMinutes(OTHER, text, part.versionTag())));
     }
 
     MinutesView sends() {
@@ -75,7 +75,7 @@ class MinutesTest {
 
     List<String> waitingFor(String person) {
       return at.casework().minutes().waiting(at.who(person)).stream()
-          .map(its -> its.bodyName() + (its.back() ? " came back" : " to confirm"))
+          .map(waiting -> waiting.bodyName() + (waiting.back() ? " came back" : " to confirm"))
           .toList();
     }
   }
@@ -91,11 +91,11 @@ class MinutesTest {
 
   @Test
   void are_drafted_from_the_record_for_the_business_unit_alone(TestStore db) {
-    Held held = Held.on(db);
+    Fixture held = Fixture.on(db);
     MinutesView draft = held.seenBy("manager");
     assertEquals(State.DRAFT, draft.state());
     String says = text(draft);
-    for (String said :
+    for (String expectedText :
         List.of(
             "director",
             "Case " + held.decided().reference(),
@@ -103,7 +103,7 @@ class MinutesTest {
             "3 for, 0 against",
             "It was serious.",
             "None has been set.")) {
-      assertTrue(says.contains(said), () -> said + " in " + says);
+      assertTrue(says.contains(expectedText), () -> expectedText + " in " + says);
     }
     assertEquals(State.NONE, held.seenBy("nurse").state());
     assertEquals(Optional.empty(), held.seenBy("nurse", Optional.of(1)));
@@ -112,17 +112,17 @@ class MinutesTest {
 
   @Test
   void are_an_accessible_pdf(TestStore db) throws IOException {
-    Held held = Held.on(db);
+    Fixture held = Fixture.on(db);
     held.writes("Tea was served.");
     ByteArrayOutputStream pdf = new ByteArrayOutputStream();
-    new Printer().print(MinutesPaper.of(held.seenBy("manager")), pdf);
+    new PdfPrinter().print(MinutesPaper.of(held.seenBy("manager")), pdf);
     assertEquals(List.of(), PdfChecker.findings(pdf.toByteArray()));
   }
 
   @Test
   void lose_nothing_when_two_write_at_once(TestStore db) {
-    Held held = Held.on(db);
-    String seen = held.seenBy("manager").part(OTHER).orElseThrow().mark();
+    Fixture held = Fixture.on(db);
+    String seen = held.seenBy("manager").part(OTHER).orElseThrow().versionTag();
     held.writes("The chair thanked everybody.");
     Outcome<MinutesView> second =
         held.by("manager", new Command.WriteMinutes(OTHER, "Tea was served.", seen));
@@ -133,8 +133,8 @@ class MinutesTest {
   }
 
   @Test
-  void go_to_whoever_chaired_who_sends_them_back_or_confirms_them(TestStore db) {
-    Held held = Held.on(db);
+  void go_to_the_chair_who_returns_or_confirms_them(TestStore db) {
+    Fixture held = Fixture.on(db);
     held.writes("Tea was served.");
     held.sends();
     assertEquals(List.of("Review Panel to confirm"), held.waitingFor("director"));
@@ -171,21 +171,21 @@ class MinutesTest {
   }
 
   @Test
-  void stand_as_they_were_confirmed_beside_what_is_corrected_later(TestStore db) {
-    Held held = Held.on(db);
+  void stay_as_confirmed_alongside_later_corrections(TestStore db) {
+    Fixture held = Fixture.on(db);
     held.writes("Tea was served.");
     held.sends();
     done(held.answers("director", true, ""));
 
-    Held later = held.later(5);
-    new Decided(later.at(), held.decided().reference(), held.decided().meeting())
-        .otherwise(50, AttendanceClass.IN_ATTENDANCE, Mode.REMOTE);
+    Fixture later = held.later(5);
+    new DecidedCase(later.at(), held.decided().reference(), held.decided().meeting())
+        .correctAttendance(50, AttendanceClass.IN_ATTENDANCE, MeetingMode.REMOTE);
     MinutesPart who = later.seenBy("nurse").part("attendance").orElseThrow();
     assertFalse(who.says().toString().contains("online"));
     assertTrue(who.now().toString().contains("In attendance, online"), () -> who.toString());
 
     MinutesPart other = later.seenBy("manager").part(OTHER).orElseThrow();
-    done(later.by("manager", new Command.WriteMinutes(OTHER, "No tea.", other.mark())));
+    done(later.by("manager", new Command.WriteMinutes(OTHER, "No tea.", other.versionTag())));
     later.sends();
     assertEquals("Tea was served.", later.seenBy("nurse").part(OTHER).orElseThrow().text());
     done(later.answers("director", true, ""));
@@ -196,19 +196,19 @@ class MinutesTest {
   }
 
   @Test
-  void leave_out_what_does_not_open_for_whoever_reads(TestStore db) {
-    Held held = Held.on(db);
+  void omit_what_the_reader_cannot_access(TestStore db) {
+    Fixture held = Fixture.on(db);
     held.sends();
     done(held.answers("director", true, ""));
     done(
         held.at()
             .casework()
             .access()
-            .on(
+            .execute(
                 held.at().who("nurse"),
                 held.decided().reference(),
                 new Command.DeclareConflict(new PersonId("nurse"), "A friend."),
-                Terms.now()));
+                CommandOptions.now()));
     MinutesView read = held.seenBy("nurse");
     assertEquals(1, read.leftOut());
     assertFalse(text(read).contains(held.decided().reference()));
@@ -217,16 +217,16 @@ class MinutesTest {
   }
 
   @Test
-  void are_reached_by_an_erasure_of_what_was_written_and_of_what_the_case_says(TestStore db) {
-    Held held = Held.on(db);
+  void reflect_erasures_of_their_own_text_and_of_case_data(TestStore db) {
+    Fixture held = Fixture.on(db);
     held.writes("Alex was named.");
     MinutesView sent = held.sends();
     done(held.answers("director", true, ""));
     long place = sent.sent().orElseThrow().place();
     held.at()
-        .says(
+        .execute(
             held.decided().meeting(),
-            Terms.now(),
+            CommandOptions.now(),
             new Command.Erase(
                 List.of(new Command.Erase.Answer(place, OTHER)), "It named a child."));
     assertEquals("Erased", held.seenBy("nurse").part(OTHER).orElseThrow().text());

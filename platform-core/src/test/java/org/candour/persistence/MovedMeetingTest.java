@@ -1,6 +1,6 @@
 package org.candour.persistence;
 
-import static org.candour.persistence.SaidOfAMeetingLaterTest.done;
+import static org.candour.persistence.LateAttendanceCorrectionTest.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,50 +11,53 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
 import org.candour.casework.meetings.MeetingView;
-import org.candour.casework.request.Lists;
-import org.candour.journal.Basis;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Decided;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
+import org.candour.casework.request.ListRows;
+import org.candour.journal.EntryBasis;
+import org.candour.persistence.LateAttendanceCorrectionTest.DecidedCase;
+import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
 import org.candour.rule.Reason;
-import org.candour.time.At;
-import org.candour.time.On;
-import org.candour.time.When;
+import org.candour.time.AtInstant;
+import org.candour.time.EventTime;
+import org.candour.time.OnDate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
 @DisplayName("A meeting that is moved")
 class MovedMeetingTest {
-  private static final At SET = at("2026-01-19T10:00:00Z");
-  private static final At LATER = at("2026-01-21T13:30:00Z");
-  private static final At TOO_LATE = at("2026-03-20T10:00:00Z");
+  private static final AtInstant SET = at("2026-01-19T10:00:00Z");
+  private static final AtInstant LATER = at("2026-01-21T13:30:00Z");
+  private static final AtInstant TOO_LATE = at("2026-03-20T10:00:00Z");
 
-  private static At at(String instant) {
-    return new At(Instant.parse(instant));
+  private static AtInstant at(String instant) {
+    return new AtInstant(Instant.parse(instant));
   }
 
   /** A case before the panel and the meeting scheduled to decide it. */
-  private record Planned(Panel panel, String reference, String meeting) {
+  private record Planned(PanelFixture panel, String reference, String meeting) {
     static Planned on(TestStore db) {
-      Panel panel = Panel.appointed(db);
-      String reference = Decided.referred(panel);
+      PanelFixture panel = PanelFixture.appointed(db);
+      String reference = DecidedCase.referred(panel);
       return new Planned(panel, reference, called(panel, reference, SET));
     }
 
-    private static String called(Panel panel, String reference, When starts) {
+    private static String called(PanelFixture panel, String reference, EventTime starts) {
       return done(call(panel, reference, starts)).standing().meeting();
     }
 
-    Outcome<MeetingView> says(String person, Terms terms, Command.OnMeeting command) {
-      return panel.casework().meetings().on(panel.who(person), "panel", meeting, command, terms);
+    Outcome<MeetingView> execute(String person, CommandOptions terms, Command.OnMeeting command) {
+      return panel
+          .casework()
+          .meetings()
+          .execute(panel.who(person), "panel", meeting, command, terms);
     }
 
-    Optional<When> plannedFor() {
+    Optional<EventTime> plannedFor() {
       return panel
           .casework()
           .cases()
@@ -67,38 +70,38 @@ class MovedMeetingTest {
           .planned();
     }
 
-    List<When> listed() {
-      return meetings(panel).stream().map(Lists.MeetingRow::startsAt).toList();
+    List<EventTime> listed() {
+      return meetings(panel).stream().map(ListRows.MeetingRow::startsAt).toList();
     }
   }
 
-  private static List<Lists.MeetingRow> meetings(Panel panel) {
+  private static List<ListRows.MeetingRow> meetings(PanelFixture panel) {
     return panel.casework().lists().meetings(panel.who("manager"));
   }
 
-  private static Outcome<MeetingView> call(Panel panel, String reference, When starts) {
+  private static Outcome<MeetingView> call(PanelFixture panel, String reference, EventTime starts) {
     return panel
         .casework()
         .meetings()
         .call(
             panel.who("manager"),
-            new Command.CallMeeting("panel", starts, Mode.IN_ROOM),
+            new Command.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
             new Command.ListItem(reference, "review-1", "what-next"),
-            Terms.now());
+            CommandOptions.now());
   }
 
-  private static Terms because(String why) {
-    return new Terms(
-        Basis.ACT, Optional.empty(), Optional.of(why), Optional.empty(), Optional.empty());
+  private static CommandOptions because(String why) {
+    return new CommandOptions(
+        EntryBasis.ACT, Optional.empty(), Optional.of(why), Optional.empty(), Optional.empty());
   }
 
   @Test
-  void takes_the_day_of_its_cases_along(TestStore db) {
+  void moves_the_planned_date_of_its_cases(TestStore db) {
     Planned planned = Planned.on(db);
     assertEquals(Optional.of(SET), planned.plannedFor());
 
     MeetingView moved =
-        done(planned.says("inspector", Terms.now(), new Command.MoveMeeting(LATER)));
+        done(planned.execute("inspector", CommandOptions.now(), new Command.MoveMeeting(LATER)));
 
     assertEquals(LATER, moved.standing().startsAt());
     assertEquals(Optional.of(LATER), planned.plannedFor());
@@ -108,9 +111,9 @@ class MovedMeetingTest {
   @Test
   void to_a_day_without_an_hour_is_not_listed_for_midnight(TestStore db) {
     Planned planned = Planned.on(db);
-    On day = new On(LATER.day());
+    OnDate day = new OnDate(LATER.day());
 
-    done(planned.says("inspector", Terms.now(), new Command.MoveMeeting(day)));
+    done(planned.execute("inspector", CommandOptions.now(), new Command.MoveMeeting(day)));
 
     assertEquals(List.of(day), planned.listed());
   }
@@ -119,7 +122,7 @@ class MovedMeetingTest {
   void past_a_limit_of_a_case_is_asked_about_first(TestStore db) {
     Planned planned = Planned.on(db);
     Outcome<MeetingView> asked =
-        planned.says("manager", Terms.now(), new Command.MoveMeeting(TOO_LATE));
+        planned.execute("manager", CommandOptions.now(), new Command.MoveMeeting(TOO_LATE));
 
     List<Reason> reasons = ((Outcome.Refused<MeetingView>) asked).reasons();
     assertTrue(
@@ -128,24 +131,24 @@ class MovedMeetingTest {
     assertEquals(List.of(SET), planned.listed());
 
     done(
-        planned.says(
+        planned.execute(
             "manager", because("Nobody can come before."), new Command.MoveMeeting(TOO_LATE)));
     assertEquals(Optional.of(TOO_LATE), planned.plannedFor());
   }
 
   @Test
   void that_is_refused_for_a_case_is_not_called_either(TestStore db) {
-    Panel panel = Panel.appointed(db);
-    String reference = Decided.referred(panel);
+    PanelFixture panel = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(panel);
 
     assertInstanceOf(Outcome.Refused.class, call(panel, reference, TOO_LATE));
     assertEquals(List.of(), meetings(panel));
   }
 
   @Test
-  void to_a_day_on_which_nobody_works_is_told_so_before(TestStore db) {
+  void to_a_non_working_day_warns_first(TestStore db) {
     Planned planned = Planned.on(db);
-    Panel panel = planned.panel();
+    PanelFixture panel = planned.panel();
     LocalDate saturday = LocalDate.of(2026, 1, 24);
 
     assertEquals(
@@ -153,13 +156,13 @@ class MovedMeetingTest {
         panel
             .casework()
             .meetings()
-            .proposed(panel.who("manager"), "panel", planned.meeting(), saturday));
+            .dateWarnings(panel.who("manager"), "panel", planned.meeting(), saturday));
     assertEquals(
         Map.of(saturday, List.of("24 January 2026 is not a working day: Saturday.")),
         panel
             .casework()
             .meetings()
-            .proposed(
+            .dateWarnings(
                 panel.who("manager"),
                 new Command.ListItem(planned.reference(), "review-1", "what-next"),
                 Set.of(saturday, LATER.day())));

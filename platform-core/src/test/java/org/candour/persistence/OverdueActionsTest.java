@@ -1,6 +1,6 @@
 package org.candour.persistence;
 
-import static org.candour.persistence.SaidOfAMeetingLaterTest.done;
+import static org.candour.persistence.LateAttendanceCorrectionTest.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.mail.OutgoingMail;
-import org.candour.casework.mail.WrittenMail;
-import org.candour.casework.request.Policies;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.mail.MailOutbox;
+import org.candour.casework.mail.RenderedMail;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.PersonRow;
 import org.candour.criteria.Value;
 import org.candour.engine.Northshire;
 import org.candour.pathway.Owner;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
+import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -31,15 +31,16 @@ class OverdueActionsTest {
   private static final LocalDate TUESDAY = LocalDate.of(2026, 1, 20);
 
   /** Returns the emails sent at nine on this day, except those about other deadlines. */
-  private static List<String> told(TestStore db, Policies policies, LocalDate day) {
+  private static List<String> notifications(
+      TestStore db, ReferenceDataCache policies, LocalDate day) {
     Instant nine = Instant.parse(day + "T09:00:00Z");
-    new Casework(db.store(), policies, () -> nine).reminders().put(db.here());
-    OutgoingMail outgoing =
-        new OutgoingMail(db.store(), policies, () -> nine.plus(Duration.ofHours(1)));
+    new Casework(db.store(), policies, () -> nine).reminders().enqueue(db.here());
+    MailOutbox outgoing =
+        new MailOutbox(db.store(), policies, () -> nine.plus(Duration.ofHours(1)));
     List<String> all = new ArrayList<>();
-    Optional<WrittenMail> next = outgoing.next(db.here());
+    Optional<RenderedMail> next = outgoing.next(db.here());
     while (next.isPresent()) {
-      WrittenMail mail = next.get();
+      RenderedMail mail = next.get();
       mail.parts()
           .forEach(
               part ->
@@ -47,7 +48,7 @@ class OverdueActionsTest {
                       .filter(line -> line.what().startsWith("Action"))
                       .map(line -> mail.person() + ": " + part.heading() + ". " + line.more())
                       .forEach(all::add));
-      outgoing.sent(mail);
+      outgoing.markSent(mail);
       next = outgoing.next(db.here());
     }
     return all.stream().sorted().toList();
@@ -55,17 +56,17 @@ class OverdueActionsTest {
 
   @Test
   void its_owner_and_once_those_to_whom_the_policy_passes_the_plan_on(TestStore db) {
-    Panel panel = Panel.appointed(db);
+    PanelFixture panel = PanelFixture.appointed(db);
     panel.appoint("teacher", "schools", "agency", Optional.empty());
     for (String person : List.of("teacher", "nurse", "director")) {
       PersonRow known =
           new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org"));
-      db.run(tx -> tx.appointments().know(db.here(), known));
+      db.run(tx -> tx.appointments().upsertPerson(db.here(), known));
     }
-    Policies policies =
-        new Policies(
-            new InventedTexts(
-                Northshire.telling("records", new Owner.HolderOf("nurse", "Designated Nurse"))));
+    ReferenceDataCache policies =
+        new ReferenceDataCache(
+            new StubPolicyTextService(
+                Northshire.notifying("records", new Owner.HolderOf("nurse", "Designated Nurse"))));
     Casework casework = new Casework(db.store(), policies, () -> TestStore.NOW);
     Command.Refer referral =
         new Command.Refer(
@@ -74,7 +75,8 @@ class OverdueActionsTest {
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("Alex fell.")));
     String reference =
-        done(casework.cases().refer(panel.who("officer"), referral, Terms.now())).reference();
+        done(casework.cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+            .reference();
     Command.AgreeActions actions =
         new Command.AgreeActions(
             "review-1",
@@ -84,15 +86,15 @@ class OverdueActionsTest {
             List.of(
                 new Command.AgreeActions.Agreed(
                     "Ring the police on the same day.", "schools", Optional.empty(), TUESDAY)));
-    done(casework.cases().on(panel.who("manager"), reference, actions, Terms.now()));
+    done(casework.cases().execute(panel.who("manager"), reference, actions, CommandOptions.now()));
 
-    told(db, policies, TUESDAY);
+    notifications(db, policies, TUESDAY);
     String due = "Case " + reference + ". It was due by 20 January 2026";
     assertEquals(
         List.of(
             "nurse: Others have not done this. " + due + " from Northshire Schools.",
             "teacher: This is overdue. " + due + "."),
-        told(db, policies, TUESDAY.plusDays(1)));
-    assertEquals(List.of(), told(db, policies, TUESDAY.plusDays(2)));
+        notifications(db, policies, TUESDAY.plusDays(1)));
+    assertEquals(List.of(), notifications(db, policies, TUESDAY.plusDays(2)));
   }
 }

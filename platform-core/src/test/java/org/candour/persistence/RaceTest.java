@@ -12,11 +12,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
-import org.candour.casework.store.LostRace;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.StoredEntry;
 import org.candour.casework.store.StoredReply;
-import org.candour.proof.Octets;
+import org.candour.casework.store.WriteConflictException;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
 class RaceTest {
 
   @Test
-  void the_second_loses_and_nothing_of_it_stands(TestStore db) {
+  void the_second_loses_and_is_rolled_back(TestStore db) {
     String subject = db.openCase(db.here());
     assertThrows(
-        LostRace.class,
+        WriteConflictException.class,
         () ->
             db.run(
                 tx -> {
@@ -49,10 +49,10 @@ class RaceTest {
   }
 
   @Test
-  void the_loser_finds_its_place_in_a_new_transaction(TestStore db) {
+  void the_loser_succeeds_in_a_new_transaction(TestStore db) {
     String subject = db.openCase(db.here());
     append(db, subject, 2);
-    assertThrows(LostRace.class, () -> append(db, subject, 2));
+    assertThrows(WriteConflictException.class, () -> append(db, subject, 2));
     db.run(tx -> appendNext(tx, db, subject));
     assertEquals(3, db.get(tx -> tx.journals().of(db.here(), subject)).size());
   }
@@ -67,9 +67,9 @@ class RaceTest {
   }
 
   @Test
-  void twelve_at_once_all_land_without_a_gap(TestStore db) throws Exception {
+  void twelve_concurrent_appends_all_succeed_without_a_gap(TestStore db) throws Exception {
     String subject = TestStore.id();
-    together(12, () -> untilItLands(() -> db.run(tx -> appendNext(tx, db, subject))));
+    concurrently(12, () -> retryUntilCommitted(() -> db.run(tx -> appendNext(tx, db, subject))));
     List<Long> places =
         db.get(tx -> tx.journals().of(db.here(), subject)).stream()
             .map(StoredEntry::place)
@@ -81,31 +81,32 @@ class RaceTest {
   @Test
   void references_are_given_once_each_and_without_a_gap(TestStore db) throws Exception {
     List<Long> given =
-        together(
+        concurrently(
             12,
             () -> {
-              List<Long> one = new ArrayList<>();
-              untilItLands(() -> one.add(db.get(tx -> tx.cases().nextReference(db.here(), 2026))));
-              return one.get(0);
+              List<Long> numbers = new ArrayList<>();
+              retryUntilCommitted(
+                  () -> numbers.add(db.get(tx -> tx.cases().nextReference(db.here(), 2026))));
+              return numbers.get(0);
             });
     assertEquals(LongStream.rangeClosed(1, 12).boxed().toList(), given.stream().sorted().toList());
   }
 
   @Test
   void the_same_request_is_answered_once(TestStore db) {
-    StoredReply reply = new StoredReply(TestStore.sha(), 201, Octets.utf8("{}"), TestStore.NOW);
-    db.run(tx -> tx.requests().keepReply(db.here(), TestStore.SAM, "refer", "key", reply));
+    StoredReply reply = new StoredReply(TestStore.sha(), 201, ByteString.utf8("{}"), TestStore.NOW);
+    db.run(tx -> tx.requests().saveReply(db.here(), TestStore.SAM, "refer", "key", reply));
     assertThrows(
-        LostRace.class,
+        WriteConflictException.class,
         () ->
-            db.run(tx -> tx.requests().keepReply(db.here(), TestStore.SAM, "refer", "key", reply)));
+            db.run(tx -> tx.requests().saveReply(db.here(), TestStore.SAM, "refer", "key", reply)));
     assertEquals(
         reply,
         db.get(tx -> tx.requests().reply(db.here(), TestStore.SAM, "refer", "key")).orElseThrow());
   }
 
   @Test
-  void a_framework_version_is_published_once_and_said_so_plainly(TestStore db) {
+  void a_framework_version_is_published_once_and_the_loser_gets_a_clear_error(TestStore db) {
     RuntimeException refused =
         assertThrows(
             IllegalArgumentException.class,
@@ -117,19 +118,19 @@ class RaceTest {
     assertTrue(refused.toString().contains("already in store"), refused.toString());
   }
 
-  private static boolean untilItLands(Runnable work) throws InterruptedException {
+  private static boolean retryUntilCommitted(Runnable work) throws InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
         work.run();
         return true;
-      } catch (LostRace e) {
+      } catch (WriteConflictException e) {
         assertTrue(attempt < 100, "lost 100 times");
         Thread.sleep(ThreadLocalRandom.current().nextInt(1, 5 * Math.min(attempt, 10)));
       }
     }
   }
 
-  private static <T> List<T> together(int count, Callable<T> work) throws Exception {
+  private static <T> List<T> concurrently(int count, Callable<T> work) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(count);
     try {
       List<T> results = new ArrayList<>();

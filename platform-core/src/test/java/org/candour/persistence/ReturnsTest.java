@@ -1,7 +1,7 @@
 package org.candour.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.persistence.SaidOfAMeetingLaterTest.done;
+import static org.candour.persistence.LateAttendanceCorrectionTest.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,30 +17,30 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.erasure.ErasureImpact;
 import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.erasure.ErasureService;
 import org.candour.casework.erasure.StoredData;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.files.AttachmentService;
+import org.candour.casework.files.AttachmentTarget;
 import org.candour.casework.files.FileKeys;
-import org.candour.casework.files.SentFile;
-import org.candour.casework.files.Vault;
-import org.candour.casework.files.Where;
+import org.candour.casework.files.FileStorageConfig;
+import org.candour.casework.files.IncomingFile;
 import org.candour.casework.journal.Redactor;
-import org.candour.casework.request.Policies;
-import org.candour.casework.retention.RecordOf;
-import org.candour.casework.returns.ReturnAt;
+import org.candour.casework.request.ReferenceDataCache;
+import org.candour.casework.retention.RetainedRecordId;
+import org.candour.casework.returns.ReturnLocator;
 import org.candour.casework.returns.ReturnView;
 import org.candour.casework.store.ReadKind;
 import org.candour.criteria.Value;
-import org.candour.engine.progress.Due;
-import org.candour.journal.StepOf;
-import org.candour.persistence.SaidOfAMeetingLaterTest.Panel;
-import org.candour.proof.Octets;
-import org.candour.time.Civil;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.journal.ReviewStepKey;
+import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
+import org.candour.proof.ByteString;
+import org.candour.time.LondonTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -51,9 +51,9 @@ class ReturnsTest {
   /**
    * A case in which the police are asked for a return, represented by an officer and a sergeant.
    */
-  private record Asked(Panel panel, String reference) {
-    static Asked on(TestStore db) {
-      Panel panel = Panel.appointed(db);
+  private record Fixture(PanelFixture panel, String reference) {
+    static Fixture on(TestStore db) {
+      PanelFixture panel = PanelFixture.appointed(db);
       panel.appoint("sergeant", "police", "agency", Optional.empty());
       Command.Refer referral =
           new Command.Refer(
@@ -62,14 +62,14 @@ class ReturnsTest {
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
       String reference =
-          done(panel.casework().cases().refer(panel.who("officer"), referral, Terms.now()))
+          done(panel.casework().cases().refer(panel.who("officer"), referral, CommandOptions.now()))
               .reference();
       panel.onCase(
           "manager",
           reference,
           new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
       panel.onCase("manager", reference, new Command.NameAgencies("review-1", Set.of("police")));
-      Asked asked = new Asked(panel, reference);
+      Fixture asked = new Fixture(panel, reference);
       asked.joins("officer", true);
       asked.joins("sergeant", false);
       return asked;
@@ -80,11 +80,11 @@ class ReturnsTest {
           panel
               .casework()
               .access()
-              .on(
+              .execute(
                   panel.who("manager"),
                   reference,
                   new Command.TakePart(panel.who(person).person(), "police", contact),
-                  Terms.now()));
+                  CommandOptions.now()));
     }
 
     ErasureImpact preview(Command.Erase command) {
@@ -99,16 +99,19 @@ class ReturnsTest {
       return panel.casework().returns().view(panel.who(person), at());
     }
 
-    private ReturnAt at() {
-      return new ReturnAt(reference, "review-1", "returns", "police");
+    private ReturnLocator at() {
+      return new ReturnLocator(reference, "review-1", "returns", "police");
     }
 
-    Outcome<ReturnAt> says(String person, Command.OnReturn command) {
-      return panel.casework().returns().on(panel.who(person), reference, command, Terms.now());
+    Outcome<ReturnLocator> execute(String person, Command.OnReturn command) {
+      return panel
+          .casework()
+          .returns()
+          .execute(panel.who(person), reference, command, CommandOptions.now());
     }
 
-    Outcome<ReturnAt> writes(String person, String text, int seen) {
-      return says(
+    Outcome<ReturnLocator> writes(String person, String text, int seen) {
+      return execute(
           person,
           new Command.SaveReturn(
               "review-1",
@@ -118,9 +121,9 @@ class ReturnsTest {
               seen == 0 ? Map.of() : Map.of("note", seen)));
     }
 
-    Outcome<ReturnAt> sends(String person, String answer, Map<String, Integer> seen) {
+    Outcome<ReturnLocator> sends(String person, String answer, Map<String, Integer> seen) {
       Map<String, Value> saved = seenBy(person).orElseThrow().answers();
-      return says(
+      return execute(
           person,
           new Command.SendReturn(
               "review-1",
@@ -131,8 +134,8 @@ class ReturnsTest {
               seen));
     }
 
-    Outcome<ReturnAt> takesBack(String person) {
-      return says(person, new Command.TakeBackReturn("review-1", "returns", "police"));
+    Outcome<ReturnLocator> withdraws(String person) {
+      return execute(person, new Command.TakeBackReturn("review-1", "returns", "police"));
     }
 
     List<String> textsFor(String person) {
@@ -141,8 +144,8 @@ class ReturnsTest {
   }
 
   @Test
-  void is_written_by_several_people_and_seen_by_nobody_else(TestStore db) {
-    Asked asked = Asked.on(db);
+  void is_drafted_by_several_people_and_hidden_from_all_others(TestStore db) {
+    Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "Called out twice.", 0));
     assertEquals(List.of("Called out twice."), asked.textsFor("sergeant"));
     done(asked.writes("sergeant", "Called out three times.", 1));
@@ -156,7 +159,7 @@ class ReturnsTest {
 
   @Test
   void keeps_what_a_colleague_wrote_meanwhile(TestStore db) {
-    Asked asked = Asked.on(db);
+    Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "Called out twice.", 0));
     assertInstanceOf(Outcome.Changed.class, asked.writes("sergeant", "Never heard of.", 0));
     assertInstanceOf(Outcome.Changed.class, asked.sends("sergeant", "return", Map.of()));
@@ -164,8 +167,8 @@ class ReturnsTest {
   }
 
   @Test
-  void is_in_the_record_once_it_is_sent_and_back_with_its_agency_once_taken_back(TestStore db) {
-    Asked asked = Asked.on(db);
+  void is_journalled_once_sent_and_becomes_a_draft_again_once_withdrawn(TestStore db) {
+    Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "Called out twice.", 0));
     done(asked.sends("sergeant", "return", Map.of("note", 1)));
     ReturnView sent = asked.seenBy("officer").orElseThrow();
@@ -173,20 +176,20 @@ class ReturnsTest {
     assertEquals("sergeant", sent.sent().orElseThrow().by());
     assertInstanceOf(Outcome.Refused.class, asked.writes("officer", "More.", 0));
 
-    done(asked.takesBack("officer"));
+    done(asked.withdraws("officer"));
     assertEquals(List.of("Called out twice."), asked.textsFor("sergeant"));
     assertTrue(asked.seenBy("officer").orElseThrow().sent().isEmpty());
   }
 
   @Test
-  void is_withheld_from_the_panel_once_taken_back(TestStore db) {
-    Asked asked = Asked.on(db);
+  void is_withheld_from_the_panel_once_withdrawn(TestStore db) {
+    Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "Called out twice.", 0));
     done(asked.sends("sergeant", "return", Map.of("note", 1)));
     Instant sent = asked.panel().casework().now();
-    done(asked.takesBack("officer"));
+    done(asked.withdraws("officer"));
     for (String person : List.of("officer", "manager", "nurse")) {
-      Who who = asked.panel().who(person);
+      TenantUser who = asked.panel().who(person);
       var cases = asked.panel().casework().cases();
       for (Optional<CaseView> view :
           List.of(cases.view(who, asked.reference()), cases.view(who, asked.reference(), sent))) {
@@ -202,8 +205,8 @@ class ReturnsTest {
   }
 
   @Test
-  void stays_once_those_who_decide_have_read_it(TestStore db) {
-    Asked asked = Asked.on(db);
+  void cannot_be_withdrawn_once_the_decision_makers_have_read_it(TestStore db) {
+    Fixture asked = Fixture.on(db);
     done(asked.sends("officer", "return", Map.of()));
     assertTrue(
         asked
@@ -213,12 +216,12 @@ class ReturnsTest {
             .view(asked.panel().who("nurse"), asked.reference(), ReadKind.HISTORY)
             .isPresent());
     assertTrue(asked.seenBy("officer").orElseThrow().sent().orElseThrow().read().isPresent());
-    assertInstanceOf(Outcome.Refused.class, asked.takesBack("officer"));
+    assertInstanceOf(Outcome.Refused.class, asked.withdraws("officer"));
   }
 
   @Test
-  void is_one_press_where_nothing_is_held_and_leaves_what_was_begun(TestStore db) {
-    Asked asked = Asked.on(db);
+  void takes_one_click_if_the_agency_holds_nothing_and_omits_the_draft(TestStore db) {
+    Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "Let me see.", 0));
     done(asked.sends("sergeant", "nothing-held", Map.of()));
     ReturnView sent = asked.seenBy("officer").orElseThrow();
@@ -232,7 +235,7 @@ class ReturnsTest {
 
   @Test
   void is_kept_as_a_draft_when_another_answer_is_erased(TestStore db) {
-    Asked asked = Asked.on(db);
+    Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "Alex had a fallen tree in the garden.", 0));
     assertThat(asked.preview(ERASE_SUMMARY).draftReturns())
         .isEqualTo(new ErasureImpact.Drafts(0, 0, 1));
@@ -242,7 +245,7 @@ class ReturnsTest {
 
   @Test
   void loses_only_the_quoted_text_as_the_preview_says(TestStore db) {
-    Asked asked = Asked.on(db);
+    Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "We were told: a FALL. We visited.", 0));
     assertThat(asked.preview(ERASE_SUMMARY).draftReturns())
         .isEqualTo(new ErasureImpact.Drafts(0, 1, 0));
@@ -256,7 +259,7 @@ class ReturnsTest {
 
   @Test
   void loses_a_draft_answer_that_is_a_copy_of_its_erased_return(TestStore db) {
-    Asked asked = Asked.on(db);
+    Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "Alex", 0));
     done(asked.sends("officer", "return", Map.of("note", 1)));
     long sent =
@@ -270,7 +273,7 @@ class ReturnsTest {
                                 .orElseThrow()
                                 .id()))
             .size();
-    done(asked.takesBack("officer"));
+    done(asked.withdraws("officer"));
     assertThat(asked.textsFor("officer")).containsExactly("Alex");
     asked
         .panel()
@@ -284,24 +287,26 @@ class ReturnsTest {
   @Test
   void is_erased_unseen_by_the_business_unit_with_its_file_unless_on_hold(TestStore db)
       throws IOException {
-    Asked asked = Asked.on(db);
+    Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "About the Quill family.", 0));
-    Panel panel = asked.panel();
-    Vault vault = Vault.of(new FileKeys(Octets.of(new byte[32])));
-    Attachments files =
-        new Attachments(db.store(), new Policies(new InventedTexts()), panel::now, vault);
-    Where where =
-        new Where.InCase(
+    PanelFixture panel = asked.panel();
+    FileStorageConfig vault = FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
+    AttachmentService files =
+        new AttachmentService(
+            db.store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now, vault);
+    AttachmentTarget where =
+        new AttachmentTarget.InCase(
             asked.reference(),
-            Optional.of(new StepOf("review-1", "returns")),
+            Optional.of(new ReviewStepKey("review-1", "returns")),
             Optional.of("police"));
-    SentFile file =
-        new SentFile(
+    IncomingFile file =
+        new IncomingFile(
             "Quill.txt", new ByteArrayInputStream("A note.".getBytes(StandardCharsets.UTF_8)));
-    String fileId = done(files.attach(panel.who("officer"), where, file, Terms.now())).id();
+    String fileId =
+        done(files.attach(panel.who("officer"), where, file, CommandOptions.now())).id();
     ErasureService erasure = panel.casework().erasure();
     ErasureScope scope = new ErasureScope.Case(asked.reference());
-    Who unit = panel.who("manager");
+    TenantUser unit = panel.who("manager");
 
     assertThat(erasure.list(panel.who("officer"), scope)).isEmpty();
     StoredData stored = erasure.list(unit, scope).orElseThrow();
@@ -313,27 +318,27 @@ class ReturnsTest {
             .collect(Collectors.toSet());
     assertThat(hidden).hasSize(2);
     Command.EraseItems erase = new Command.EraseItems(hidden, "Wrong family.");
-    assertThat(erasure.erase(panel.who("officer"), scope, erase, Terms.now()))
+    assertThat(erasure.erase(panel.who("officer"), scope, erase, CommandOptions.now()))
         .isInstanceOf(Outcome.NotFound.class);
 
-    RecordOf record = new RecordOf.Case(asked.reference());
+    RetainedRecordId record = new RetainedRecordId.Case(asked.reference());
     done(
         panel
             .casework()
             .retention()
-            .on(unit, record, new Command.PlaceHold("An inquest."), Terms.now()));
+            .execute(unit, record, new Command.PlaceHold("An inquest."), CommandOptions.now()));
     Command.EraseItems draftOnly =
         new Command.EraseItems(Set.of("return.review-1.returns.police"), "Wrong family.");
-    assertThat(erasure.erase(unit, scope, draftOnly, Terms.now()))
+    assertThat(erasure.erase(unit, scope, draftOnly, CommandOptions.now()))
         .isInstanceOf(Outcome.Refused.class);
     assertThat(asked.textsFor("officer")).containsExactly("About the Quill family.");
     done(
         panel
             .casework()
             .retention()
-            .on(unit, record, new Command.LiftHold("It is over."), Terms.now()));
+            .execute(unit, record, new Command.LiftHold("It is over."), CommandOptions.now()));
 
-    assertThat(done(erasure.erase(unit, scope, erase, Terms.now())).items())
+    assertThat(done(erasure.erase(unit, scope, erase, CommandOptions.now())).items())
         .extracting(StoredData.Item::id)
         .doesNotContainAnyElementsOf(hidden);
     assertThat(asked.textsFor("officer")).containsExactly(Redactor.MARKER);
@@ -342,8 +347,8 @@ class ReturnsTest {
 
   @Test
   void is_due_by_a_day_of_its_own_where_the_agency_was_given_one(TestStore db) {
-    Asked asked = Asked.on(db);
-    Due before = asked.seenBy("officer").orElseThrow().standing().due().get(0);
+    Fixture asked = Fixture.on(db);
+    StepDeadline before = asked.seenBy("officer").orElseThrow().standing().due().get(0);
     Command.OnCase earlier =
         new Command.AskAgencies(
             "review-1",
@@ -357,19 +362,20 @@ class ReturnsTest {
             .panel()
             .casework()
             .cases()
-            .on(asked.panel().who("manager"), asked.reference(), earlier, Terms.now());
+            .execute(
+                asked.panel().who("manager"), asked.reference(), earlier, CommandOptions.now());
     assertInstanceOf(Outcome.Refused.class, bare, "a reason is asked for");
     done(
         asked
             .panel()
             .casework()
             .cases()
-            .on(
+            .execute(
                 asked.panel().who("manager"),
                 asked.reference(),
                 earlier,
-                new Terms(
-                    Terms.now().basis(),
+                new CommandOptions(
+                    CommandOptions.now().basis(),
                     Optional.empty(),
                     Optional.of("The panel meets that day."),
                     Optional.empty(),
@@ -383,7 +389,7 @@ class ReturnsTest {
             .get(0)
             .says()
             .startsWith(
-                "A day of its own: " + Civil.words(before.day().orElseThrow().minusDays(1))));
+                "A day of its own: " + LondonTime.format(before.day().orElseThrow().minusDays(1))));
     assertEquals(Optional.of("Look at March first."), after.words());
   }
 }

@@ -42,7 +42,7 @@ class SchemaTest {
   }
 
   @Test
-  void carries_the_partnership_in_every_reference(TestStore db) throws SQLException {
+  void carries_the_partnership_in_every_foreign_key(TestStore db) throws SQLException {
     String references =
         " from information_schema.key_column_usage where table_schema = database()"
             + " and referenced_table_name is not null";
@@ -87,24 +87,24 @@ class SchemaTest {
 
   @Nested
   @DisplayName("gives the runtime user")
-  class Rights_of_the_runtime_user {
+  class Grants_of_the_runtime_user {
 
     @Test
-    void rights_on_every_table_but_the_history_of_migrations(TestStore db) throws SQLException {
+    void grants_on_every_table_except_the_migration_history(TestStore db) throws SQLException {
       Set<String> tables = names(db, TABLES);
       tables.remove("flyway_schema_history");
-      assertEquals(tables, new TreeSet<>(Rights.BY_TABLE.keySet()));
+      assertEquals(tables, new TreeSet<>(TableGrants.BY_TABLE.keySet()));
     }
 
     @Test
-    void exactly_the_rights_that_are_written_down(TestStore db) throws SQLException {
+    void exactly_the_declared_grants(TestStore db) throws SQLException {
       try (Connection runtime = db.server().asRuntimeUser()) {
-        assertEquals(Rights.lines(), RuntimeUser.rights(new Sql(runtime)));
+        assertEquals(TableGrants.lines(), RuntimeUserProvisioner.grants(new Sql(runtime)));
       }
     }
 
     @Test
-    void the_same_rights_however_often_it_is_brought_up_and_whatever_was_added(TestStore db)
+    void the_same_grants_after_every_migration_whatever_was_added(TestStore db)
         throws SQLException {
       db.server()
           .asAdministrator(
@@ -113,18 +113,18 @@ class SchemaTest {
                   + ".journal_entry to '"
                   + DatabaseServer.RUNTIME
                   + "'@'%'");
-      db.server().bringUp();
-      exactly_the_rights_that_are_written_down(db);
+      db.server().migrate();
+      exactly_the_declared_grants(db);
     }
 
     @Test
-    void nothing_on_the_whole_database_and_refuses_to_start_if_somebody_did(TestStore db) {
+    void no_database_wide_grant_and_refuses_to_start_if_one_exists(TestStore db) {
       String right = " on " + DatabaseServer.DATABASE + ".* ";
       String user = "'" + DatabaseServer.RUNTIME + "'@'%'";
       db.server().asAdministrator("grant delete" + right + "to " + user);
       try {
         IllegalStateException refused =
-            assertThrows(IllegalStateException.class, db.server()::bringUp);
+            assertThrows(IllegalStateException.class, db.server()::migrate);
         assertTrue(refused.toString().contains("Revoke them"), refused.toString());
       } finally {
         db.server().asAdministrator("revoke delete" + right + "from " + user);
@@ -133,7 +133,7 @@ class SchemaTest {
   }
 
   @Test
-  void is_refused_on_a_server_that_logs_and_would_stop_the_triggers(TestStore db)
+  void is_refused_on_a_server_whose_binary_log_would_block_the_triggers(TestStore db)
       throws SQLException {
     db.server().asAdministrator("create user if not exists candour_test_owner identified by 'o'");
     db.server()
@@ -142,14 +142,14 @@ class SchemaTest {
     String before = String.join("", names(db, "select @@global.log_bin_trust_function_creators"));
     db.server().asAdministrator(trust + 0);
     try {
-      bringUpAsOrdinaryOwner(db);
+      migrateAsOrdinaryOwner(db);
     } finally {
       db.server().asAdministrator(trust + before);
       db.server().asAdministrator("drop user candour_test_owner");
     }
   }
 
-  private static void bringUpAsOrdinaryOwner(TestStore db) throws SQLException {
+  private static void migrateAsOrdinaryOwner(TestStore db) throws SQLException {
     RuntimeException stopped =
         assertThrows(
             RuntimeException.class,

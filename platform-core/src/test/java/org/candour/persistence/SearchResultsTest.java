@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Lists;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.ListRows;
 import org.candour.casework.search.SearchResults;
 import org.candour.casework.store.ReadKind;
 import org.candour.criteria.Facts;
@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("A search")
 class SearchResultsTest {
-  private static SearchResults search(SearchScenario at, Who who, String text, int page) {
+  private static SearchResults search(SearchScenario at, TenantUser who, String text, int page) {
     return at.casework().lists().search(who, text, page);
   }
 
   private static List<String> references(SearchResults results) {
-    return results.cases().rows().stream().map(Lists.CaseRow::reference).toList();
+    return results.cases().rows().stream().map(ListRows.CaseRow::reference).toList();
   }
 
   @Test
@@ -51,16 +51,16 @@ class SearchResultsTest {
   @Test
   void finds_minutes_only_for_those_who_may_read_them(TestStore db) {
     SearchScenario at = SearchScenario.on(db);
-    Who member = at.panel().who("nurse");
+    TenantUser member = at.panel().who("nurse");
     at.minute(at.reference(), "The neighbour, Mrs Quill, is thought to drink.");
     assertThat(references(search(at, at.manager(), "quill", 1))).containsExactly(at.reference());
     assertThat(search(at, member, "quill", 1).cases().total()).as("a draft").isZero();
 
     at.confirmMinutes();
 
-    Lists.CaseRow row = search(at, member, "quill", 1).cases().rows().get(0);
-    assertThat(row.found().orElseThrow().source()).isEqualTo(Lists.Found.Source.MINUTES);
-    for (Who outsider :
+    ListRows.CaseRow row = search(at, member, "quill", 1).cases().rows().get(0);
+    assertThat(row.found().orElseThrow().source()).isEqualTo(ListRows.Found.Source.MINUTES);
+    for (TenantUser outsider :
         List.of(at.panel().who("officer"), at.conflictedColleague(at.reference()))) {
       SearchResults results = search(at, outsider, "quill", 1);
       assertThat(results.cases().total() + results.meetings().total()).isZero();
@@ -101,7 +101,7 @@ class SearchResultsTest {
     SearchScenario at = SearchScenario.on(db);
     Optional<LocalDate> due = Optional.of(LocalDate.of(2026, 2, 2));
     for (int i = 0; i < 101; i++) {
-      at.casework().notes().keep(at.manager(), at.reference(), "t" + i, "Ring.", due, false);
+      at.casework().notes().save(at.manager(), at.reference(), "t" + i, "Ring.", due, false);
     }
     assertThat(at.casework().notes().tasks(at.manager())).hasSize(101);
   }
@@ -113,10 +113,12 @@ class SearchResultsTest {
 
     search(at, at.manager(), "quill", 1);
 
-    assertThat(at.accessLog(found)).extracting(Lists.ReadingRow::what).contains(ReadKind.SEARCH);
+    assertThat(at.accessLog(found))
+        .extracting(ListRows.AccessLogRow::what)
+        .contains(ReadKind.SEARCH);
     assertThat(at.accessLog(found).toString()).doesNotContainIgnoringCase("quill");
     assertThat(at.accessLog(at.reference()))
-        .extracting(Lists.ReadingRow::what)
+        .extracting(ListRows.AccessLogRow::what)
         .doesNotContain(ReadKind.SEARCH);
   }
 }

@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.files.AttachmentTarget;
 import org.candour.casework.files.FileView;
-import org.candour.casework.files.Where;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.casework.store.ReadKind;
 import org.candour.casework.subjectaccess.BundlePreview;
 import org.candour.casework.subjectaccess.PersonQuery;
@@ -48,7 +48,8 @@ class SubjectAccessTest {
       at.minute(at.reference(), "An unrelated inquest.");
       at.minute(SearchScenario.OTHER_BUSINESS, "The budget was agreed.\nZoe O'Brien complained.");
       at.confirmMinutes();
-      FileView report = at.attach(new Where.InCase(own), "sian_reed-statement.txt", "I was out.");
+      FileView report =
+          at.attach(new AttachmentTarget.InCase(own), "sian_reed-statement.txt", "I was out.");
       at.attach(at.atMeeting(), "ZoeOBrien complaint.txt", "Dear panel.");
       at.attach(at.atMeeting(), "Hawthorn genogram.txt", "Another family.");
       at.note("manager", own, "Ring the school.");
@@ -94,7 +95,7 @@ class SubjectAccessTest {
     return entries;
   }
 
-  private static SubjectAccessResults search(SearchScenario at, Who who, int page) {
+  private static SubjectAccessResults search(SearchScenario at, TenantUser who, int page) {
     return at.casework().subjectAccess().search(who, ZOE, page).orElseThrow();
   }
 
@@ -128,7 +129,7 @@ class SubjectAccessTest {
     for (int i = 0; i < 27; i++) {
       at.refer("Jo Li", "Seen by Zoë O’Brien.");
     }
-    Lists.Page<Result> second = search(at, at.manager(), 2).results();
+    ListRows.Page<Result> second = search(at, at.manager(), 2).results();
 
     assertThat(second.total()).isEqualTo(27);
     assertThat(second.rows()).hasSize(2);
@@ -202,15 +203,15 @@ class SubjectAccessTest {
     SearchScenario at = families.at();
     SubjectAccessService service = at.casework().subjectAccess();
     Selection selection = families.selection(Set.of());
-    Who member = at.panel().who("nurse");
-    Who conflicted = at.conflictedColleague(families.own());
+    TenantUser member = at.panel().who("nurse");
+    TenantUser conflicted = at.conflictedColleague(families.own());
 
     assertThat(service.search(member, ZOE, 1)).isEmpty();
     assertThat(search(at, conflicted, 1).results().rows())
         .extracting(result -> result.id().key())
         .contains(families.other())
         .doesNotContain(families.own());
-    for (Who refused : List.of(member, conflicted)) {
+    for (TenantUser refused : List.of(member, conflicted)) {
       assertThat(service.preview(refused, selection)).isEmpty();
       assertThat(service.bundle(refused, selection, List.of(), at.attachments())).isEmpty();
     }
@@ -225,7 +226,7 @@ class SubjectAccessTest {
 
     assertThat(families.at().accessLog(families.other()))
         .filteredOn(row -> row.what() == ReadKind.SUBJECT_ACCESS)
-        .extracting(Lists.ReadingRow::part)
+        .extracting(ListRows.AccessLogRow::part)
         .containsExactlyInAnyOrder(
             "search", "preparing a bundle", "bundle downloaded", "redacted copy downloaded");
   }

@@ -70,22 +70,22 @@ class TenantKeysTest {
 
   private static final String HERE = " where table_schema = database()";
 
-  private static <T> List<T> ask(TestStore db, String question, Sql.Reader<T> reader)
+  private static <T> List<T> query(TestStore db, String query, Sql.RowMapper<T> reader)
       throws SQLException {
     try (Connection owner = db.server().asOwner()) {
       return new Sql(owner)
-          .query(question.replace("HISTORY", "'flyway_schema_history'"), reader, List.of());
+          .query(query.replace("HISTORY", "'flyway_schema_history'"), reader, List.of());
     }
   }
 
   private static Set<String> names(TestStore db, String question) throws SQLException {
-    return new TreeSet<>(ask(db, question, row -> row.getString(1)));
+    return new TreeSet<>(query(db, question, row -> row.getString(1)));
   }
 
   @Test
   void so_what_belongs_to_no_partnership_holds_nothing_of_a_case(TestStore db) throws SQLException {
     Map<String, Set<String>> without = new TreeMap<>();
-    ask(
+    query(
         db,
         "select table_name, column_name from information_schema.columns"
             + HERE
@@ -100,7 +100,8 @@ class TenantKeysTest {
   }
 
   @Test
-  void and_a_partnership_is_always_said_and_always_written_alike(TestStore db) throws SQLException {
+  void and_the_partnership_column_is_never_null_and_always_has_the_same_type(TestStore db)
+      throws SQLException {
     assertEquals(
         Set.of("varchar(40) ascii_bin NO without a default"),
         names(
@@ -130,8 +131,7 @@ class TenantKeysTest {
     }
 
     @Test
-    void that_lets_nothing_in_twice_never_compares_two_partnerships(TestStore db)
-        throws SQLException {
+    void that_is_unique_never_spans_partnerships(TestStore db) throws SQLException {
       assertEquals(
           Set.of(),
           names(
@@ -162,7 +162,7 @@ class TenantKeysTest {
     }
 
     @Test
-    void is_whole_for_a_part_that_is_absent_would_let_any_row_pass(TestStore db)
+    void is_complete_because_a_null_column_would_let_any_row_pass(TestStore db)
         throws SQLException {
       assertEquals(
           Set.of(),
@@ -177,7 +177,7 @@ class TenantKeysTest {
     }
 
     @Test
-    void removes_and_changes_nothing_by_itself(TestStore db) throws SQLException {
+    void never_cascades(TestStore db) throws SQLException {
       Set<String> rules =
           names(
               db,
@@ -189,8 +189,7 @@ class TenantKeysTest {
     }
 
     @Test
-    void stands_wherever_a_column_names_another_row_but_those_that_are_listed(TestStore db)
-        throws SQLException {
+    void exists_for_every_referring_column_except_those_listed(TestStore db) throws SQLException {
       Set<String> referring =
           names(
               db,
@@ -239,14 +238,13 @@ class TenantKeysTest {
   }
 
   @Test
-  void and_what_may_only_be_added_to_is_stopped_by_the_database_itself(TestStore db)
-      throws SQLException {
+  void and_the_database_itself_protects_append_only_tables(TestStore db) throws SQLException {
     Map<String, String> byRightsAlone =
         Map.of(
             "partnership", "the name of a partnership, which an administrator may have to mend",
             "reply", "kept answers, which an administrator may have to clear");
     Set<String> appended = new TreeSet<>();
-    Rights.BY_TABLE.forEach(
+    TableGrants.BY_TABLE.forEach(
         (table, rights) -> {
           if (Set.of("SELECT", "INSERT").containsAll(rights)) {
             appended.add(table);

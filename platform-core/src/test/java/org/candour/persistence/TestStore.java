@@ -10,42 +10,42 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.candour.casework.store.AccessLogRow;
+import org.candour.casework.store.AccessScope;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.DueRow;
-import org.candour.casework.store.OpenTo;
 import org.candour.casework.store.PersonRow;
 import org.candour.casework.store.ReadKind;
-import org.candour.casework.store.ReadRow;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.StoredCalendar;
 import org.candour.casework.store.StoredEntry;
 import org.candour.casework.store.StoredFramework;
 import org.candour.casework.store.StoredValue;
-import org.candour.persistence.row.ColumnTimes;
+import org.candour.persistence.row.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
-import org.candour.persistence.sql.SqlFailure;
-import org.candour.proof.Octets;
+import org.candour.persistence.sql.SqlFailureException;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
 /** A store with two open partnerships that no other test uses, with factories for test rows. */
 public record TestStore(
-    DatabaseServer server, OpenStore store, PartnershipId here, PartnershipId there) {
+    DatabaseServer server, CloseableStore store, PartnershipId here, PartnershipId there) {
   private static final AtomicLong IDS = new AtomicLong();
   public static final Instant NOW = Instant.parse("2026-01-14T09:15:00.123456Z");
   public static final PersonId SAM = new PersonId("sam");
   public static final PersonId PAT = new PersonId("pat");
 
   /** Adds Sam and Pat to a partnership. */
-  public void knowsSamAndPat(PartnershipId p) {
+  public void addSamAndPat(PartnershipId partnership) {
     run(
         tx -> {
-          tx.appointments().know(p, new PersonRow(SAM, "Sam"));
-          tx.appointments().know(p, new PersonRow(PAT, "Pat"));
+          tx.appointments().upsertPerson(partnership, new PersonRow(SAM, "Sam"));
+          tx.appointments().upsertPerson(partnership, new PersonRow(PAT, "Pat"));
         });
   }
 
-  static TestStore on(DatabaseServer server, OpenStore store) {
+  static TestStore on(DatabaseServer server, CloseableStore store) {
     long number = IDS.incrementAndGet();
     TestStore made =
         new TestStore(
@@ -58,16 +58,21 @@ public record TestStore(
     return made;
   }
 
-  private void open(PartnershipId p) {
+  private void open(PartnershipId partnership) {
     run(
         tx -> {
-          tx.partnerships().open(p, "Partnership " + p, NOW);
+          tx.partnerships().open(partnership, "Partnership " + partnership, NOW);
           tx.partnerships()
               .publish(
-                  p,
+                  partnership,
                   new StoredFramework(
-                      1, LocalDate.of(2026, 1, 1), Octets.utf8("name: " + p), sha(), NOW));
-          tx.partnerships().keep(p, new StoredCalendar(1, NOW, Octets.utf8("")));
+                      1,
+                      LocalDate.of(2026, 1, 1),
+                      ByteString.utf8("name: " + partnership),
+                      sha(),
+                      NOW));
+          tx.partnerships()
+              .saveCalendar(partnership, new StoredCalendar(1, NOW, ByteString.utf8("")));
         });
   }
 
@@ -92,8 +97,8 @@ public record TestStore(
     return "01TEST%020d".formatted(IDS.incrementAndGet());
   }
 
-  static Octets sha() {
-    return Octets.of("0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
+  static ByteString sha() {
+    return ByteString.of("0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
   }
 
   static StoredEntry entry(String subject, long place) {
@@ -109,13 +114,14 @@ public record TestStore(
         SAM,
         1,
         1,
-        Octets.utf8("{\"place\":" + place + "}"),
+        ByteString.utf8("{\"place\":" + place + "}"),
         sha(),
         sha());
   }
 
   static StoredValue value(String subject, long place, String text) {
-    return StoredValue.of(id(), subject, place, Octets.utf8("0123456789abcdef"), Octets.utf8(text));
+    return StoredValue.of(
+        id(), subject, place, ByteString.utf8("0123456789abcdef"), ByteString.utf8(text));
   }
 
   static CaseRow caseRow(String id, String reference) {
@@ -127,16 +133,17 @@ public record TestStore(
         "open",
         Optional.of(NOW),
         NOW,
-        Octets.utf8("tag"),
+        ByteString.utf8("tag"),
         "a calendar");
   }
 
   /** The access scope of a business unit member: every case from which they are not excluded. */
-  public static final OpenTo ALL = new OpenTo(SAM, true, Set.of(), LocalDate.of(2026, 1, 14));
+  public static final AccessScope ALL =
+      new AccessScope(SAM, true, Set.of(), LocalDate.of(2026, 1, 14));
 
   /** Returns the access scope of a user who can access the cases of these parties. */
-  public static OpenTo of(String... parties) {
-    return new OpenTo(SAM, false, Set.of(parties), ALL.day());
+  public static AccessScope of(String... parties) {
+    return new AccessScope(SAM, false, Set.of(parties), ALL.day());
   }
 
   public static DueRow due(String rule, Instant at) {
@@ -144,12 +151,12 @@ public record TestStore(
   }
 
   /** Returns an access log row: Sam viewed a case as a clerk. */
-  static ReadRow read(String id, String subject) {
-    return new ReadRow(id, SAM, NOW, ReadKind.CASE, Optional.of(subject), "Clerk", false);
+  static AccessLogRow read(String id, String subject) {
+    return new AccessLogRow(id, SAM, NOW, ReadKind.CASE, Optional.of(subject), "Clerk", false);
   }
 
   /** Inserts a refusal in the legacy, unchained form: Sam tried to record a decision. */
-  void refusedBefore(String subject, String rules) {
+  void insertLegacyRefusal(String subject, String rules) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner)
           .update(
@@ -157,34 +164,34 @@ public record TestStore(
                   + " rule_ids) values (?, ?, 'sam', ?, 'Decide', ?, ?)",
               here.value(),
               id(),
-              ColumnTimes.kept(NOW),
+              SqlTimestamps.forStorage(NOW),
               subject,
               rules);
     } catch (SQLException e) {
-      throw new SqlFailure(e);
+      throw new SqlFailureException(e);
     }
   }
 
   /** Sets when agency-wide access to the partnership's cases ended, as a migration does. */
-  void everybodyUntil(Instant end) {
+  void endAgencyWideAccess(Instant end) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner)
           .update(
               "update partnership set everybody_until = ? where partnership = ?",
-              ColumnTimes.kept(end),
+              SqlTimestamps.forStorage(end),
               here.value());
     } catch (SQLException e) {
-      throw new SqlFailure(e);
+      throw new SqlFailureException(e);
     }
   }
 
   /** Creates a case with one entry, as opening a case does. */
   /** Clears the case's subject, as in rows that predate that projection. */
-  void forgetWho(String id) {
+  void clearSubject(String id) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner).update("update review_case set about = null where id = ?", id);
     } catch (SQLException e) {
-      throw new SqlFailure(e);
+      throw new SqlFailureException(e);
     }
   }
 
@@ -193,16 +200,17 @@ public record TestStore(
     try (Connection owner = server.asOwner()) {
       new Sql(owner).update("update review_case set status = 'concluded' where id = ?", id);
     } catch (SQLException e) {
-      throw new SqlFailure(e);
+      throw new SqlFailureException(e);
     }
   }
 
-  public String openCase(PartnershipId p) {
+  public String openCase(PartnershipId partnership) {
     String id = id();
     run(
         tx -> {
-          tx.journals().append(p, entry(id, 1), List.of(value(id, 1, "Alex")));
-          tx.cases().open(p, caseRow(id, "R-" + tx.cases().nextReference(p, 2026)));
+          tx.journals().append(partnership, entry(id, 1), List.of(value(id, 1, "Alex")));
+          tx.cases()
+              .open(partnership, caseRow(id, "R-" + tx.cases().nextReference(partnership, 2026)));
         });
     return id;
   }

@@ -14,27 +14,27 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Queue totals across all partnerships")
 class TotalsTest {
 
-  private static Map<String, Long> more(Map<String, Long> before, Map<String, Long> now) {
+  private static Map<String, Long> increase(Map<String, Long> before, Map<String, Long> now) {
     Map<String, Long> more = new TreeMap<>();
     now.forEach((what, total) -> more.put(what, total - before.getOrDefault(what, 0L)));
     return more;
   }
 
   @Test
-  void is_counted_by_what_waits_and_what_failed(TestStore db) {
+  void count_pending_and_failed_work(TestStore db) {
     Map<String, Long> waited = db.get(tx -> tx.totals().waiting());
     Map<String, Long> failed = db.get(tx -> tx.totals().failed());
     TenancyTest.fill(db);
     assertEquals(
         Map.of("mails", 2L, "callbacks", 1L, "packs", 1L, "scans", 1L, "moves", 3L),
-        more(waited, db.get(tx -> tx.totals().waiting())));
+        increase(waited, db.get(tx -> tx.totals().waiting())));
     assertEquals(
         Map.of("mails", 1L, "callbacks", 0L, "packs", 0L),
-        more(failed, db.get(tx -> tx.totals().failed())));
+        increase(failed, db.get(tx -> tx.totals().failed())));
   }
 
   @Test
-  void goes_by_the_clock_of_the_database(TestStore db) {
+  void use_the_database_clock(TestStore db) {
     Duration apart = Duration.between(db.get(tx -> tx.leases().clock()), Instant.now()).abs();
     assertTrue(apart.toSeconds() < 60, apart::toString);
   }

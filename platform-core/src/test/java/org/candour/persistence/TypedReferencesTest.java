@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Locale;
 import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Lists;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.ListRows;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class TypedReferencesTest {
   @Test
   void as_people_write_it(TestStore db) {
-    AskedCase asked = AskedCase.referred(db);
-    Who ann = AskedCase.who(db, "ann");
+    RequestedReturnsFixture asked = RequestedReturnsFixture.referred(db);
+    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
     String small = asked.reference().toLowerCase(Locale.ROOT);
     for (String typed : List.of(small, "Case " + small, small.replace('-', '\u2011'))) {
       assertEquals(
@@ -26,7 +26,7 @@ class TypedReferencesTest {
       assertEquals(
           List.of(asked.reference()),
           asked.casework().lists().cases(ann, typed, 1).rows().stream()
-              .map(Lists.CaseRow::reference)
+              .map(ListRows.CaseRow::reference)
               .toList(),
           typed);
     }

@@ -14,23 +14,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.body.AttendanceClass;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.casework.Casework;
 import org.candour.casework.ListService;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.meetings.MeetingView;
-import org.candour.casework.request.Lists;
-import org.candour.casework.request.Policies;
+import org.candour.casework.request.ListRows;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.AppointmentRow;
 import org.candour.casework.store.DueRow;
 import org.candour.casework.store.PersonRow;
 import org.candour.criteria.Value;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
+import org.candour.time.AtInstant;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -41,11 +41,11 @@ class WorkListTest {
   private static final Instant NOW = TestStore.NOW;
 
   private static Casework casework(TestStore db) {
-    return new Casework(db.store(), new Policies(new InventedTexts()), () -> NOW);
+    return new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> NOW);
   }
 
   /** The business manager, who works for the council. */
-  private static Who manager(TestStore db) {
+  private static TenantUser manager(TestStore db) {
     AppointmentRow post =
         new AppointmentRow(
             TestStore.id(),
@@ -58,10 +58,10 @@ class WorkListTest {
             Optional.empty());
     db.run(
         tx -> {
-          tx.appointments().know(db.here(), new PersonRow(MANAGER, "Sam Reed"));
+          tx.appointments().upsertPerson(db.here(), new PersonRow(MANAGER, "Sam Reed"));
           tx.appointments().appoint(db.here(), post);
         });
-    return new Who(db.here(), MANAGER);
+    return new TenantUser(db.here(), MANAGER);
   }
 
   private static DueRow owed(String owes, int hours) {
@@ -86,26 +86,26 @@ class WorkListTest {
 
   @Test
   void shows_a_full_page_of_what_is_mine_however_much_of_others_comes_before(TestStore db) {
-    Who who = manager(db);
+    TenantUser who = manager(db);
     fill(db);
-    Lists.Page<Lists.WorkRow> first = casework(db).lists().work(who, true, 1).due();
-    Lists.Page<Lists.WorkRow> second = casework(db).lists().work(who, true, 2).due();
+    ListRows.Page<ListRows.WorkRow> first = casework(db).lists().work(who, true, 1).due();
+    ListRows.Page<ListRows.WorkRow> second = casework(db).lists().work(who, true, 2).due();
     assertEquals(25, first.rows().size());
     assertEquals(5, second.rows().size());
     assertEquals(30, first.total());
     assertEquals(2, first.pages());
-    assertTrue(first.rows().stream().allMatch(Lists.WorkRow::mine));
+    assertTrue(first.rows().stream().allMatch(ListRows.WorkRow::mine));
     assertEquals(90, casework(db).lists().work(who, false, 1).due().total());
   }
 
   @Test
-  void stops_counting_for_a_program_that_asks_so_and_still_leads_to_the_last_row(TestStore db) {
-    Who who = manager(db);
+  void caps_the_count_if_an_api_client_asks_and_still_pages_to_the_last_row(TestStore db) {
+    TenantUser who = manager(db);
     List<DueRow> rows = Collections.nCopies(1_110, owed("agency:police", -1));
     db.run(tx -> tx.dueDates().replace(db.here(), db.openCase(db.here()), rows));
     ListService lists = casework(db).lists();
-    Lists.Work whole = lists.work(who, false, 1);
-    Lists.Work capped = lists.workCapped(who, false, 1);
+    ListRows.Work whole = lists.work(who, false, 1);
+    ListRows.Work capped = lists.workCapped(who, false, 1);
     assertEquals(whole.due().rows(), capped.due().rows());
     assertEquals(List.of(1_110L, 1_110L), List.of(whole.counts().overdue(), whole.due().total()));
     assertEquals(List.of(1_001L, 1_000L), List.of(capped.counts().overdue(), capped.due().total()));
@@ -116,8 +116,8 @@ class WorkListTest {
 
   /** Private tasks fall before, among and after the other deadlines, over several pages. */
   @Test
-  void has_what_one_set_oneself_among_the_rest_by_day_and_what_is_overdue_first(TestStore db) {
-    Who who = manager(db);
+  void merges_private_tasks_by_date_with_overdue_items_first(TestStore db) {
+    TenantUser who = manager(db);
     fill(db);
     String reference = refer(db, who);
     LocalDate today = LocalDate.ofInstant(NOW, ZoneOffset.UTC);
@@ -126,52 +126,55 @@ class WorkListTest {
       assertTrue(
           casework(db)
               .notes()
-              .keep(who, reference, id, "Ring.", Optional.of(today.plusDays(days)), false)
+              .save(who, reference, id, "Ring.", Optional.of(today.plusDays(days)), false)
               .isPresent());
     }
-    Lists.Wanted mine = new Lists.Wanted(true, Lists.Wanted.Due.ALL);
-    List<Lists.WorkRow> all = new ArrayList<>();
-    Lists.Page<Lists.WorkRow> page;
+    ListRows.WorkFilter workFilter = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
+    List<ListRows.WorkRow> all = new ArrayList<>();
+    ListRows.Page<ListRows.WorkRow> page;
     do {
-      page = casework(db).lists().work(who, mine, all.size() / 25 + 1).due();
+      page = casework(db).lists().work(who, workFilter, all.size() / 25 + 1).due();
       all.addAll(page.rows());
     } while (page.rows().size() == 25);
     assertEquals(page.total(), all.size());
     assertEquals(3, all.stream().filter(row -> row.stepName().equals("Ring.")).count());
     assertEquals("Ring.", all.get(0).stepName());
     assertTrue(all.get(0).overdue());
-    List<Instant> days = all.stream().map(Lists.WorkRow::dueBefore).toList();
+    List<Instant> days = all.stream().map(ListRows.WorkRow::dueBefore).toList();
     assertEquals(days.stream().sorted().toList(), days);
-    assertEquals(1, casework(db).lists().work(who, mine, 1).counts().overdue());
+    assertEquals(1, casework(db).lists().work(who, workFilter, 1).counts().overdue());
   }
 
   @Test
   void takes_as_many_statements_for_its_last_page_as_for_its_first(TestStore db) {
-    Who who = manager(db);
+    TenantUser who = manager(db);
     fill(db);
     Casework casework = casework(db);
     casework.lists().work(who, false, 1);
-    int first = StatementCount.during(() -> casework.lists().work(who, false, 1)).size();
-    int last = StatementCount.during(() -> casework.lists().work(who, false, 4)).size();
+    int first = StatementRecorder.during(() -> casework.lists().work(who, false, 1)).size();
+    int last = StatementRecorder.during(() -> casework.lists().work(who, false, 4)).size();
     assertEquals(first, last);
   }
 
-  private static String refer(TestStore db, Who who) {
+  private static String refer(TestStore db, TenantUser who) {
     Command.Refer referral =
         new Command.Refer(
             "rapid",
             "council",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
-    return done(casework(db).cases().refer(who, referral, Terms.now())).reference();
+    return done(casework(db).cases().refer(who, referral, CommandOptions.now())).reference();
   }
 
-  private static MeetingView call(TestStore db, Who who, int hours) {
-    At starts = new At(NOW.plus(Duration.ofHours(hours)));
-    return done(casework(db).meetings().call(who, "panel", starts, Mode.IN_ROOM, Terms.now()));
+  private static MeetingView call(TestStore db, TenantUser who, int hours) {
+    AtInstant starts = new AtInstant(NOW.plus(Duration.ofHours(hours)));
+    return done(
+        casework(db)
+            .meetings()
+            .call(who, "panel", starts, MeetingMode.IN_ROOM, CommandOptions.now()));
   }
 
-  private static MeetingView list(TestStore db, Who who, MeetingView at, String reference) {
+  private static MeetingView list(TestStore db, TenantUser who, MeetingView at, String reference) {
     CaseView view = casework(db).cases().view(who, reference).orElseThrow();
     String step =
         view.assessment().reviews().get(0).steps().stream()
@@ -183,34 +186,34 @@ class WorkListTest {
     return done(
         casework(db)
             .meetings()
-            .on(
+            .execute(
                 who,
                 "panel",
                 at.standing().meeting(),
                 new Command.ListItem(reference, "review-1", step),
-                Terms.now()));
+                CommandOptions.now()));
   }
 
   private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> it) {
-      return it.now();
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
     }
     throw new AssertionError(outcome);
   }
 
   @Test
-  void ask_once_for_the_meetings_of_a_case(TestStore db) {
-    Who who = manager(db);
+  void query_once_for_the_meetings_of_a_case(TestStore db) {
+    TenantUser who = manager(db);
     String reference = refer(db, who);
     list(db, who, call(db, who, 7 * 24), reference);
-    int one = ofCase(db, who, reference, 1);
+    int statementsForOne = ofCase(db, who, reference, 1);
     list(db, who, call(db, who, 8 * 24), reference);
     list(db, who, call(db, who, 9 * 24), reference);
-    assertEquals(one, ofCase(db, who, reference, 3));
+    assertEquals(statementsForOne, ofCase(db, who, reference, 3));
   }
 
-  private static int ofCase(TestStore db, Who who, String reference, int meetings) {
-    return StatementCount.during(
+  private static int ofCase(TestStore db, TenantUser who, String reference, int meetings) {
+    return StatementRecorder.during(
             () ->
                 assertEquals(
                     meetings,
@@ -219,20 +222,21 @@ class WorkListTest {
   }
 
   @Test
-  void ask_once_for_the_cases_of_a_meeting_and_read_each_journal_and_record_it(TestStore db) {
-    Who who = manager(db);
+  void query_once_for_the_cases_of_a_meeting_and_read_and_log_each_journal(TestStore db) {
+    TenantUser who = manager(db);
     MeetingView meeting = call(db, who, 7 * 24);
     list(db, who, meeting, refer(db, who));
-    int one = ofMeeting(db, who, meeting, 1);
+    int statementsForOne = ofMeeting(db, who, meeting, 1);
     list(db, who, meeting, refer(db, who));
     list(db, who, meeting, refer(db, who));
     int journalValuesAndThatItWasRead = 3;
-    assertEquals(one + 2 * journalValuesAndThatItWasRead, ofMeeting(db, who, meeting, 3));
+    assertEquals(
+        statementsForOne + 2 * journalValuesAndThatItWasRead, ofMeeting(db, who, meeting, 3));
   }
 
-  private static int ofMeeting(TestStore db, Who who, MeetingView meeting, int cases) {
+  private static int ofMeeting(TestStore db, TenantUser who, MeetingView meeting, int cases) {
     String id = meeting.standing().meeting();
-    return StatementCount.during(
+    return StatementRecorder.during(
             () -> {
               MeetingView view = casework(db).meetings().view(who, "panel", id).orElseThrow();
               assertEquals(cases, view.cases().size());
@@ -242,22 +246,24 @@ class WorkListTest {
   }
 
   @Test
-  void leave_somebody_there_who_may_not_be_there_otherwise(TestStore db) {
-    Who who = manager(db);
+  void keep_an_attendee_present_when_a_change_of_attendance_is_refused(TestStore db) {
+    TenantUser who = manager(db);
     MeetingView meeting = call(db, who, 0);
     Command.Arrive asGuest =
-        new Command.Arrive(MANAGER, AttendanceClass.IN_ATTENDANCE, Mode.IN_ROOM, Optional.empty());
+        new Command.Arrive(
+            MANAGER, AttendanceClass.IN_ATTENDANCE, MeetingMode.IN_ROOM, Optional.empty());
     Command.Arrive asMember =
-        new Command.Arrive(MANAGER, AttendanceClass.MEMBER, Mode.IN_ROOM, Optional.empty());
+        new Command.Arrive(MANAGER, AttendanceClass.MEMBER, MeetingMode.IN_ROOM, Optional.empty());
     Command.Arrive online =
-        new Command.Arrive(MANAGER, AttendanceClass.IN_ATTENDANCE, Mode.REMOTE, Optional.empty());
+        new Command.Arrive(
+            MANAGER, AttendanceClass.IN_ATTENDANCE, MeetingMode.REMOTE, Optional.empty());
     String id = meeting.standing().meeting();
     Casework casework = casework(db);
-    done(casework.meetings().on(who, "panel", id, asGuest, Terms.now()));
+    done(casework.meetings().execute(who, "panel", id, asGuest, CommandOptions.now()));
     Outcome<MeetingView> refused =
         casework
             .meetings()
-            .on(who, "panel", id, new Command.AttendOtherwise(asMember), Terms.now());
+            .execute(who, "panel", id, new Command.AttendOtherwise(asMember), CommandOptions.now());
     assertInstanceOf(Outcome.Refused.class, refused);
     assertEquals(
         1, casework.meetings().view(who, "panel", id).orElseThrow().standing().present().size());
@@ -265,43 +271,46 @@ class WorkListTest {
         done(
             casework
                 .meetings()
-                .on(who, "panel", id, new Command.AttendOtherwise(online), Terms.now()));
+                .execute(
+                    who, "panel", id, new Command.AttendOtherwise(online), CommandOptions.now()));
     assertEquals(
-        List.of(Mode.REMOTE), after.standing().present().stream().map(a -> a.mode()).toList());
+        List.of(MeetingMode.REMOTE),
+        after.standing().present().stream().map(a -> a.mode()).toList());
   }
 
   @Test
   void refuse_people_whom_the_partnership_does_not_know(TestStore db) {
-    Who who = manager(db);
+    TenantUser who = manager(db);
     String reference = refer(db, who);
     MeetingView meeting = list(db, who, call(db, who, 7 * 24), reference);
     PersonId nobody = new PersonId("A B <b>é");
     String item = meeting.standing().items().get(0).item();
     for (Command.OnMeeting command :
         List.of(
-            new Command.Arrive(nobody, AttendanceClass.INVITEE, Mode.IN_ROOM, Optional.empty()),
+            new Command.Arrive(
+                nobody, AttendanceClass.INVITEE, MeetingMode.IN_ROOM, Optional.empty()),
             new Command.DeclareInterest(item, nobody))) {
       Outcome<MeetingView> outcome =
           casework(db)
               .meetings()
-              .on(who, "panel", meeting.standing().meeting(), command, Terms.now());
+              .execute(who, "panel", meeting.standing().meeting(), command, CommandOptions.now());
       Outcome.Refused<?> refused = assertInstanceOf(Outcome.Refused.class, outcome);
       assertEquals(Optional.of("person"), refused.reasons().get(0).field());
     }
   }
 
   @Test
-  void call_nothing_overdue_that_is_only_an_aim(TestStore db) {
-    Who who = manager(db);
+  void never_show_a_target_as_overdue(TestStore db) {
+    TenantUser who = manager(db);
     Instant past = NOW.minus(Duration.ofHours(30));
     DueRow aim =
         new DueRow(Optional.of("review-1"), "NS-X", "x", "post:a", 0, "1@a", past, "target");
     DueRow limit =
         new DueRow(Optional.of("review-1"), "NS-Y", "y", "post:a", 0, "1@b", past, "open");
     db.run(tx -> tx.dueDates().replace(db.here(), db.openCase(db.here()), List.of(aim, limit)));
-    Lists.Work work = casework(db).lists().work(who, false, 1);
+    ListRows.Work work = casework(db).lists().work(who, false, 1);
     assertEquals(2, work.due().rows().size());
-    assertEquals(1, work.due().rows().stream().filter(Lists.WorkRow::overdue).count());
+    assertEquals(1, work.due().rows().stream().filter(ListRows.WorkRow::overdue).count());
     assertEquals(1, work.counts().overdue());
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Generated PDFs conform to PDF/UA-1")
 class AccessiblePdfTest {
-  private static final Printer PRINTER = new Printer();
+  private static final PdfPrinter PRINTER = new PdfPrinter();
   private static final String MARKING = "OFFICIAL-SENSITIVE";
   private static final String LONG = "The family asked whether the school had told anybody. ";
 
@@ -60,7 +60,7 @@ class AccessiblePdfTest {
   }
 
   @Test
-  void a_paper_with_nothing_in_some_places_and_letters_that_cannot_be_printed() throws IOException {
+  void a_paper_with_empty_sections_and_unprintable_characters() throws IOException {
     byte[] paper =
         paper(
             "odd",
@@ -75,10 +75,10 @@ class AccessiblePdfTest {
   @Test
   void a_pack_with_pages_of_attached_files_does_not_say_that_it_conforms() throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
-    try (PDDocument theirs = new PDDocument()) {
-      theirs.addPage(new PDPage());
-      theirs.addPage(new PDPage());
-      theirs.save(file);
+    try (PDDocument attachment = new PDDocument()) {
+      attachment.addPage(new PDPage());
+      attachment.addPage(new PDPage());
+      attachment.save(file);
     }
     byte[] pack =
         pack(
@@ -108,17 +108,17 @@ class AccessiblePdfTest {
         new Booklet("Pack for the panel", cover, MARKING, "Page", 0, List.of(parts)),
         out,
         done -> {});
-    return kept(name, out.toByteArray());
+    return save(name, out.toByteArray());
   }
 
   private static byte[] paper(String name, Passage... says) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    PRINTER.print(new WrittenPaper("Minutes of the panel", MARKING, List.of(says)), out);
-    return kept(name, out.toByteArray());
+    PRINTER.print(new GeneratedPaper("Minutes of the panel", MARKING, List.of(says)), out);
+    return save(name, out.toByteArray());
   }
 
   /** Saves the PDF in {@code target/printed} for visual inspection. */
-  private static byte[] kept(String name, byte[] pdf) throws IOException {
+  private static byte[] save(String name, byte[] pdf) throws IOException {
     Files.write(Files.createDirectories(Path.of("target/printed")).resolve(name + ".pdf"), pdf);
     return pdf;
   }

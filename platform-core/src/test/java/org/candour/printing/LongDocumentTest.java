@@ -68,7 +68,8 @@ class LongDocumentTest {
   @BeforeAll
   static void print() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    printed = new Printer().print(booklet(ROWS), out, progress -> PROGRESS.add(progress.percent()));
+    printed =
+        new PdfPrinter().print(booklet(ROWS), out, progress -> PROGRESS.add(progress.percent()));
     pdf = out.toByteArray();
     try (PDDocument document = Loader.loadPDF(pdf)) {
       PDFTextStripper text = new PDFTextStripper();
@@ -161,7 +162,7 @@ class LongDocumentTest {
   static final class SmallHeapRun {
     public static void main(String[] args) throws IOException {
       Printed result =
-          new Printer().print(booklet(1_500), OutputStream.nullOutputStream(), progress -> {});
+          new PdfPrinter().print(booklet(1_500), OutputStream.nullOutputStream(), progress -> {});
       System.out.println(result.places().get(1).marks().size() + " rows");
     }
 

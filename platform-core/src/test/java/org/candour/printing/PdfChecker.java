@@ -28,7 +28,7 @@ public final class PdfChecker {
         PDFAParser parser = vera.createParser(new ByteArrayInputStream(pdf), PDFAFlavour.PDFUA_1);
         PDFAValidator checker = vera.createValidator(PDFAFlavour.PDFUA_1, false)) {
       return checker.validate(parser).getTestAssertions().stream()
-          .map(its -> its.getRuleId().getClause() + ": " + its.getMessage())
+          .map(assertion -> assertion.getRuleId().getClause() + ": " + assertion.getMessage())
           .distinct()
           .sorted()
           .toList();

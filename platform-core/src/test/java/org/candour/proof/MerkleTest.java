@@ -26,8 +26,8 @@ class MerkleTest {
           "5051525354555657",
           "606162636465666768696a6b6c6d6e6f");
 
-  private static List<Octets> hashed(int many) {
-    return LEAVES.subList(0, many).stream().map(Octets::hex).map(Merkle::leaf).toList();
+  private static List<ByteString> hashed(int many) {
+    return LEAVES.subList(0, many).stream().map(ByteString::hex).map(Merkle::leaf).toList();
   }
 
   @ParameterizedTest
@@ -46,29 +46,31 @@ class MerkleTest {
     assertEquals(root, Merkle.root(hashed(many)).hex());
   }
 
-  private static List<Octets> numbered(int many) {
-    List<Octets> leaves = new ArrayList<>();
+  private static List<ByteString> numbered(int many) {
+    List<ByteString> leaves = new ArrayList<>();
     for (int i = 0; i < many; i++) {
-      leaves.add(Merkle.leaf(Octets.utf8("leaf " + i)));
+      leaves.add(Merkle.leaf(ByteString.utf8("leaf " + i)));
     }
     return leaves;
   }
 
   @Test
-  void leads_from_every_leaf_to_the_root_and_from_no_other_leaf_or_place() {
+  void has_an_inclusion_proof_for_every_leaf_that_fails_for_any_other_leaf_or_index() {
     for (int size = 1; size <= 40; size++) {
-      List<Octets> leaves = numbered(size);
-      Octets root = Merkle.root(leaves);
+      List<ByteString> leaves = numbered(size);
+      ByteString root = Merkle.root(leaves);
       for (int i = 0; i < size; i++) {
-        List<Octets> path = Merkle.path(leaves, i);
-        assertTrue(Merkle.leads(leaves.get(i), i, size, path, root), i + " of " + size);
-        Octets other = Merkle.leaf(Octets.utf8("another"));
-        assertFalse(Merkle.leads(other, i, size, path, root));
-        assertFalse(Merkle.leads(leaves.get(i), i, size, path, other));
-        assertFalse(Merkle.leads(leaves.get(i), size, size, path, root));
+        List<ByteString> path = Merkle.path(leaves, i);
+        assertTrue(Merkle.verifyInclusion(leaves.get(i), i, size, path, root), i + " of " + size);
+        ByteString other = Merkle.leaf(ByteString.utf8("another"));
+        assertFalse(Merkle.verifyInclusion(other, i, size, path, root));
+        assertFalse(Merkle.verifyInclusion(leaves.get(i), i, size, path, other));
+        assertFalse(Merkle.verifyInclusion(leaves.get(i), size, size, path, root));
         if (size > 1) {
-          assertFalse(Merkle.leads(leaves.get(i), i ^ 1, size, path, root), i + " of " + size);
-          assertFalse(Merkle.leads(leaves.get(i), i, size, path.subList(1, path.size()), root));
+          assertFalse(
+              Merkle.verifyInclusion(leaves.get(i), i ^ 1, size, path, root), i + " of " + size);
+          assertFalse(
+              Merkle.verifyInclusion(leaves.get(i), i, size, path.subList(1, path.size()), root));
         }
       }
     }
@@ -76,33 +78,33 @@ class MerkleTest {
 
   @Test
   void tells_a_node_from_a_leaf_of_the_same_bytes() {
-    List<Octets> leaves = numbered(2);
+    List<ByteString> leaves = numbered(2);
     byte[] both = new byte[64];
     System.arraycopy(leaves.get(0).array(), 0, both, 0, 32);
     System.arraycopy(leaves.get(1).array(), 0, both, 32, 32);
-    assertFalse(Merkle.root(leaves).equals(Merkle.leaf(Octets.of(both))));
+    assertFalse(Merkle.root(leaves).equals(Merkle.leaf(ByteString.of(both))));
   }
 
   @Test
-  void kept_up_to_date_leaf_by_leaf_has_the_root_of_one_made_at_once() {
+  void built_incrementally_has_the_same_root_as_one_built_at_once() {
     Random chance = new Random(7);
-    LeafTree kept = new LeafTree();
+    PartnershipMerkleTree kept = new PartnershipMerkleTree();
     for (int round = 0; round < 300; round++) {
       int puts = chance.nextInt(4);
       for (int i = 0; i < puts; i++) {
         String id = Integer.toString(chance.nextInt(120));
-        Octets hash = Octets.of(new byte[] {(byte) chance.nextInt()});
-        kept.put(new Leaf(Leaf.Kind.JOURNAL, id, 1 + chance.nextInt(9), hash, hash));
+        ByteString hash = ByteString.of(new byte[] {(byte) chance.nextInt()});
+        kept.put(new MerkleLeaf(MerkleLeaf.Kind.JOURNAL, id, 1 + chance.nextInt(9), hash, hash));
       }
-      List<Octets> all = kept.leaves().stream().map(Leaf::hashed).toList();
+      List<ByteString> all = kept.leaves().stream().map(MerkleLeaf::leafHash).toList();
       assertEquals(Merkle.root(all), kept.root(), "round " + round);
       assertEquals(kept.leaves().stream().sorted().toList(), kept.leaves());
-      assertEquals(kept.leaves().stream().mapToLong(Leaf::place).sum(), kept.entries());
+      assertEquals(kept.leaves().stream().mapToLong(MerkleLeaf::place).sum(), kept.entries());
     }
     assertEquals(-1, kept.index("journal nowhere"));
     String key = kept.leaves().get(5).key();
     assertEquals(5, kept.index(key));
-    Octets leaf = kept.leaves().get(5).hashed();
-    assertTrue(Merkle.leads(leaf, 5, kept.size(), kept.path(5), kept.root()));
+    ByteString leaf = kept.leaves().get(5).leafHash();
+    assertTrue(Merkle.verifyInclusion(leaf, 5, kept.size(), kept.path(5), kept.root()));
   }
 }

@@ -1,11 +1,11 @@
 package org.candour.quorum;
 
+import static org.candour.quorum.AttendeeFixtures.member;
+import static org.candour.quorum.AttendeeFixtures.named;
+import static org.candour.quorum.AttendeeFixtures.onTerms;
+import static org.candour.quorum.AttendeeFixtures.proxyFrom;
 import static org.candour.quorum.QuorumVerdict.State.NOT_QUORATE;
 import static org.candour.quorum.QuorumVerdict.State.QUORATE;
-import static org.candour.quorum.Someone.member;
-import static org.candour.quorum.Someone.named;
-import static org.candour.quorum.Someone.onTerms;
-import static org.candour.quorum.Someone.proxyFrom;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -24,27 +24,27 @@ class DudleyQuorumTest {
   private final Quorum quorum =
       new EachOf(
           List.of(
-              Party.tagged("health-partner", "health"),
-              Party.tagged("police-partner", "the police"),
-              Party.tagged("council-partner", "the council")),
-          Remote.COUNTS);
+              QuorumParty.tagged("health-partner", "health"),
+              QuorumParty.tagged("police-partner", "the police"),
+              QuorumParty.tagged("council-partner", "the council")),
+          RemoteAttendanceRule.COUNTS);
 
-  private QuorumVerdict judge(Attendee... present) {
-    return quorum.judge(List.of(present));
+  private QuorumVerdict evaluate(Attendee... present) {
+    return quorum.evaluate(List.of(present));
   }
 
   @Test
   void is_quorate_with_one_from_each() {
-    QuorumVerdict verdict = judge(HEALTH, POLICE, COUNCIL);
+    QuorumVerdict verdict = evaluate(HEALTH, POLICE, COUNCIL);
     assertEquals(QUORATE, verdict.state());
     assertEquals("Quorate: 3 of 3 required representatives are here.", verdict.says());
   }
 
   @Test
   void asks_for_the_health_partner_whichever_organisation_that_is_today() {
-    assertEquals(QUORATE, judge(member("ccg", "health-partner"), POLICE, COUNCIL).state());
-    assertEquals(QUORATE, judge(member("icb", "health-partner"), POLICE, COUNCIL).state());
-    assertEquals(NOT_QUORATE, judge(member("ccg"), POLICE, COUNCIL).state());
+    assertEquals(QUORATE, evaluate(member("ccg", "health-partner"), POLICE, COUNCIL).state());
+    assertEquals(QUORATE, evaluate(member("icb", "health-partner"), POLICE, COUNCIL).state());
+    assertEquals(NOT_QUORATE, evaluate(member("ccg"), POLICE, COUNCIL).state());
   }
 
   @Nested
@@ -52,7 +52,7 @@ class DudleyQuorumTest {
     @Test
     void with_two_from_the_council_and_two_from_the_police() {
       QuorumVerdict verdict =
-          judge(
+          evaluate(
               onTerms(COUNCIL, 2, true, true),
               onTerms(named("Second councillor", COUNCIL), 2, true, true),
               onTerms(POLICE, 2, true, true),
@@ -64,11 +64,11 @@ class DudleyQuorumTest {
 
     @Test
     void when_the_police_send_a_proxy_through_another_agency() {
-      QuorumVerdict verdict = judge(HEALTH, COUNCIL, proxyFrom("probation", POLICE));
+      QuorumVerdict verdict = evaluate(HEALTH, COUNCIL, proxyFrom("probation", POLICE));
       assertEquals(NOT_QUORATE, verdict.state());
       assertEquals(
           "Proxy from probation acts for another agency than the one whose seat it is.",
-          verdict.notCounted().get(0).says());
+          verdict.notCounted().get(0).message());
     }
 
     @Test
@@ -77,12 +77,12 @@ class DudleyQuorumTest {
           "Not quorate: 1 of 3 required representatives is here. There is no one from health. There"
               + " is no one from the police. To become quorate you need someone from health and"
               + " someone from the police.",
-          judge(COUNCIL).says());
+          evaluate(COUNCIL).says());
     }
 
     @Test
-    void with_nobody_here_at_all() {
-      assertEquals(NOT_QUORATE, judge().state());
+    void with_no_attendees() {
+      assertEquals(NOT_QUORATE, evaluate().state());
     }
   }
 }

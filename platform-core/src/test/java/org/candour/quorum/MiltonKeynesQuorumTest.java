@@ -1,14 +1,14 @@
 package org.candour.quorum;
 
+import static org.candour.quorum.AttendeeFixtures.deputyOf;
+import static org.candour.quorum.AttendeeFixtures.inSeat;
+import static org.candour.quorum.AttendeeFixtures.member;
+import static org.candour.quorum.AttendeeFixtures.members;
+import static org.candour.quorum.AttendeeFixtures.remote;
+import static org.candour.quorum.AttendeeFixtures.together;
 import static org.candour.quorum.QuorumVerdict.State.NOT_QUORATE;
 import static org.candour.quorum.QuorumVerdict.State.NOT_SET;
 import static org.candour.quorum.QuorumVerdict.State.QUORATE;
-import static org.candour.quorum.Someone.deputyOf;
-import static org.candour.quorum.Someone.inSeat;
-import static org.candour.quorum.Someone.member;
-import static org.candour.quorum.Someone.members;
-import static org.candour.quorum.Someone.remote;
-import static org.candour.quorum.Someone.together;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.body.Attendee;
-import org.candour.quorum.Capped.Reading;
+import org.candour.quorum.CappedQuorum.Reading;
 import org.candour.quorum.QuorumVerdict.State;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -35,16 +35,16 @@ class MiltonKeynesQuorumTest {
   private static final Attendee TRUST = member("mental-health-trust");
 
   private static State of(Quorum quorum, Attendee... present) {
-    return quorum.judge(List.of(present)).state();
+    return quorum.evaluate(List.of(present)).state();
   }
 
   private static EachOf threePartners() {
     return new EachOf(
         List.of(
-            Party.agency("council", "the council"),
-            Party.agency("icb", "the ICB"),
-            Party.agency("police", "the police")),
-        Remote.COUNTS);
+            QuorumParty.agency("council", "the council"),
+            QuorumParty.agency("icb", "the ICB"),
+            QuorumParty.agency("police", "the police")),
+        RemoteAttendanceRule.COUNTS);
   }
 
   @Nested
@@ -53,12 +53,12 @@ class MiltonKeynesQuorumTest {
     private final Quorum quorum =
         new EachOf(
             List.of(
-                Party.agency("council", "the council"),
-                Party.agency("icb", "the ICB"),
-                Party.agency("police", "the police"),
-                Party.agency("hospital", "the hospital"),
-                Party.agency("mental-health-trust", "the mental health trust")),
-            Remote.COUNTS);
+                QuorumParty.agency("council", "the council"),
+                QuorumParty.agency("icb", "the ICB"),
+                QuorumParty.agency("police", "the police"),
+                QuorumParty.agency("hospital", "the hospital"),
+                QuorumParty.agency("mental-health-trust", "the mental health trust")),
+            RemoteAttendanceRule.COUNTS);
 
     @Test
     void is_quorate_with_five_people_one_from_each() {
@@ -69,7 +69,7 @@ class MiltonKeynesQuorumTest {
     void is_not_quorate_with_ten_people_and_nobody_from_the_mental_health_trust() {
       List<Attendee> ten =
           together(Stream.of(COUNCIL, HEALTH, POLICE, HOSPITAL), members(6, "another agency"));
-      QuorumVerdict verdict = quorum.judge(ten);
+      QuorumVerdict verdict = quorum.evaluate(ten);
       assertEquals(NOT_QUORATE, verdict.state());
       assertEquals(
           "Not quorate: 4 of 5 required representatives are here. There is no one from the mental"
@@ -84,14 +84,14 @@ class MiltonKeynesQuorumTest {
     private final Quorum quorum =
         new AtLeast(
             4,
-            Optional.of(Party.seat("responsible-authority", "the responsible authorities")),
-            Remote.COUNTS);
+            Optional.of(QuorumParty.seat("responsible-authority", "the responsible authorities")),
+            RemoteAttendanceRule.COUNTS);
     private final Attendee fire = inSeat("fire", "responsible-authority");
 
     @Test
     void is_not_quorate_with_three_of_them_and_eight_others() {
       QuorumVerdict verdict =
-          quorum.judge(
+          quorum.evaluate(
               together(members(3, "authority", "responsible-authority"), members(8, "other")));
       assertEquals(NOT_QUORATE, verdict.state());
       assertEquals(
@@ -103,14 +103,15 @@ class MiltonKeynesQuorumTest {
     @Test
     void is_quorate_with_four_of_the_five() {
       assertEquals(
-          QUORATE, quorum.judge(members(4, "authority", "responsible-authority").toList()).state());
+          QUORATE,
+          quorum.evaluate(members(4, "authority", "responsible-authority").toList()).state());
     }
 
     @Test
     void counts_a_deputy_as_that_authority() {
       List<Attendee> present =
           together(members(3, "authority", "responsible-authority"), Stream.of(deputyOf(fire)));
-      assertEquals(QUORATE, quorum.judge(present).state());
+      assertEquals(QUORATE, quorum.evaluate(present).state());
     }
 
     @Test
@@ -118,11 +119,11 @@ class MiltonKeynesQuorumTest {
       List<Attendee> present =
           together(
               members(2, "authority", "responsible-authority"), Stream.of(deputyOf(fire), fire));
-      QuorumVerdict verdict = quorum.judge(present);
+      QuorumVerdict verdict = quorum.evaluate(present);
       assertEquals(NOT_QUORATE, verdict.state());
       assertEquals(
           "Deputy of Member of fire deputises for a member who is here; the two count once.",
-          verdict.notCounted().get(0).says());
+          verdict.notCounted().get(0).message());
     }
   }
 
@@ -131,13 +132,18 @@ class MiltonKeynesQuorumTest {
       "The health board needs six members, no more than half of them councillors (MK-C-05)")
   class Health_board {
     private Quorum read(Reading reading) {
-      return new Capped(
-          6, Party.seat("councillor", "councillors"), Share.half(), reading, Remote.DOES_NOT_COUNT);
+      return new CappedQuorum(
+          6,
+          QuorumParty.seat("councillor", "councillors"),
+          Share.half(),
+          reading,
+          RemoteAttendanceRule.DOES_NOT_COUNT);
     }
 
     private State with(Reading reading, int councillors, int others) {
       return read(reading)
-          .judge(together(members(councillors, "ward", "councillor"), members(others, "officer")))
+          .evaluate(
+              together(members(councillors, "ward", "councillor"), members(others, "officer")))
           .state();
     }
 
@@ -175,7 +181,7 @@ class MiltonKeynesQuorumTest {
           "Not quorate. 2 of the 3 members needed other than councillors are here. To become"
               + " quorate you need 1 more member other than councillors.",
           read(Reading.OF_THOSE_NEEDED)
-              .judge(together(members(4, "ward", "councillor"), members(2, "officer")))
+              .evaluate(together(members(4, "ward", "councillor"), members(2, "officer")))
               .says());
     }
 
@@ -185,16 +191,16 @@ class MiltonKeynesQuorumTest {
           together(
               members(3, "ward", "councillor"),
               Stream.concat(members(2, "officer"), Stream.of(remote(inSeat("public health")))));
-      QuorumVerdict verdict = read(Reading.OF_THOSE_NEEDED).judge(present);
+      QuorumVerdict verdict = read(Reading.OF_THOSE_NEEDED).evaluate(present);
       assertEquals(NOT_QUORATE, verdict.state());
       assertEquals(
           "Member of public health takes part remotely, which does not count towards this"
               + " quorum.",
-          verdict.notCounted().get(0).says());
+          verdict.notCounted().get(0).message());
     }
 
     @Test
-    void says_which_reading_it_takes() {
+    void states_which_interpretation_it_uses() {
       assertEquals(
           "At least 6 members, and of those 6 at most half councillors.",
           read(Reading.OF_THOSE_NEEDED).words());
@@ -219,9 +225,9 @@ class MiltonKeynesQuorumTest {
     void is_not_quorate_without_one_of_them(String missing) {
       List<Attendee> present =
           Stream.of(COUNCIL, HEALTH, POLICE, HOSPITAL, TRUST)
-              .filter(one -> !one.agency().equals(Optional.of(missing)))
+              .filter(attendee -> !attendee.agency().equals(Optional.of(missing)))
               .toList();
-      assertEquals(NOT_QUORATE, quorum.judge(present).state());
+      assertEquals(NOT_QUORATE, quorum.evaluate(present).state());
     }
 
     @Test
@@ -242,8 +248,8 @@ class MiltonKeynesQuorumTest {
     private final QuorumNotSet adopted = new QuorumNotSet(Optional.of(threePartners()), true);
 
     @Test
-    void is_never_short_of_a_quorum_that_nobody_set() {
-      QuorumVerdict verdict = notAdopted.judge(List.of(COUNCIL));
+    void is_never_inquorate_since_no_quorum_is_set() {
+      QuorumVerdict verdict = notAdopted.evaluate(List.of(COUNCIL));
       assertEquals(NOT_SET, verdict.state());
       assertTrue(verdict.allows());
     }
@@ -254,21 +260,24 @@ class MiltonKeynesQuorumTest {
           "Quorum is not set by this framework. Recommended: one from each of: the council, the"
               + " ICB and the police. That would not be met. It binds only once the partnership"
               + " adopts it.",
-          notAdopted.judge(List.of(COUNCIL, HEALTH)).says());
+          notAdopted.evaluate(List.of(COUNCIL, HEALTH)).says());
     }
 
     @Test
     void shows_that_the_recommendation_would_be_met() {
       assertTrue(
-          notAdopted.judge(List.of(COUNCIL, HEALTH, POLICE)).says().contains("That would be met."));
+          notAdopted
+              .evaluate(List.of(COUNCIL, HEALTH, POLICE))
+              .says()
+              .contains("That would be met."));
     }
 
     @Test
     void once_adopted_the_recommendation_is_the_rule() {
-      assertEquals(NOT_QUORATE, adopted.judge(List.of(COUNCIL, HEALTH)).state());
+      assertEquals(NOT_QUORATE, adopted.evaluate(List.of(COUNCIL, HEALTH)).state());
       assertEquals("One from each of: the council, the ICB and the police.", adopted.words());
-      assertFalse(adopted.judge(List.of(COUNCIL, HEALTH)).allows());
-      assertEquals(QUORATE, adopted.judge(List.of(COUNCIL, HEALTH, POLICE)).state());
+      assertFalse(adopted.evaluate(List.of(COUNCIL, HEALTH)).allows());
+      assertEquals(QUORATE, adopted.evaluate(List.of(COUNCIL, HEALTH, POLICE)).state());
     }
   }
 
@@ -277,7 +286,7 @@ class MiltonKeynesQuorumTest {
   class Silent_bodies {
     @Test
     void have_no_quorum_and_nothing_is_recommended() {
-      QuorumVerdict verdict = QuorumNotSet.silent().judge(List.of());
+      QuorumVerdict verdict = QuorumNotSet.silent().evaluate(List.of());
       assertEquals(NOT_SET, verdict.state());
       assertEquals("Quorum is not set by this framework.", verdict.says());
       assertTrue(verdict.needs().isEmpty());

@@ -1,8 +1,8 @@
 package org.candour.quorum;
 
-import static org.candour.quorum.Someone.deputyOf;
-import static org.candour.quorum.Someone.inSeat;
-import static org.candour.quorum.Someone.remote;
+import static org.candour.quorum.AttendeeFixtures.deputyOf;
+import static org.candour.quorum.AttendeeFixtures.inSeat;
+import static org.candour.quorum.AttendeeFixtures.remote;
 import static org.candour.quorum.vote.Ballot.AYE;
 import static org.candour.quorum.vote.Ballot.NO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -42,9 +42,9 @@ class MiltonKeynesVotingTest {
     private final Electorate authorities = Electorate.seats(RA, "responsible authorities");
     private final Voting ordinary = new Majority(authorities, Among.PRESENT);
     private final Voting financial = new AllAye(authorities);
-    private final Table table =
-        Table.of(police, council, health, fire, probation, cabinetMember, parish);
-    private final Table fourAyes =
+    private final VotingScenario table =
+        VotingScenario.of(police, council, health, fire, probation, cabinetMember, parish);
+    private final VotingScenario fourAyes =
         table
             .without(probation)
             .votes(police, AYE)
@@ -54,7 +54,7 @@ class MiltonKeynesVotingTest {
 
     @Test
     void a_financial_item_fails_with_four_ayes_and_one_absent() {
-      VoteVerdict verdict = fourAyes.judge(financial);
+      VoteVerdict verdict = fourAyes.evaluate(financial);
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
           "Not carried: all 5 responsible authorities must vote for it. 4 for, 0 against. No vote"
@@ -64,27 +64,27 @@ class MiltonKeynesVotingTest {
 
     @Test
     void an_ordinary_item_passes_with_the_same_four() {
-      assertEquals(State.CARRIED, fourAyes.judge(ordinary).state());
+      assertEquals(State.CARRIED, fourAyes.evaluate(ordinary).state());
     }
 
     @Test
     void a_financial_item_passes_with_all_five_one_of_them_by_a_deputy() {
       Attendee deputy = deputyOf(probation);
-      VoteVerdict verdict = fourAyes.with(deputy).votes(deputy, AYE).judge(financial);
+      VoteVerdict verdict = fourAyes.with(deputy).votes(deputy, AYE).evaluate(financial);
       assertEquals(State.CARRIED, verdict.state());
       assertEquals("Carried: all 5 responsible authorities voted for it.", verdict.says());
     }
 
     @Test
     void a_financial_item_fails_when_one_of_the_five_is_against() {
-      VoteVerdict verdict = fourAyes.with(probation).votes(probation, NO).judge(financial);
+      VoteVerdict verdict = fourAyes.with(probation).votes(probation, NO).evaluate(financial);
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertTrue(verdict.says().contains("1 against (Member of probation)"));
     }
 
     @Test
     void the_vote_of_the_cabinet_member_in_the_chair_is_refused() {
-      VoteVerdict verdict = fourAyes.votes(cabinetMember, AYE).judge(ordinary);
+      VoteVerdict verdict = fourAyes.votes(cabinetMember, AYE).evaluate(ordinary);
       Reason refused = verdict.refused().get(0);
       assertEquals(
           "Member of cabinet member has no vote: only responsible authorities vote on this.",
@@ -95,11 +95,11 @@ class MiltonKeynesVotingTest {
 
     @Test
     void and_so_is_that_of_a_parish_councillor() {
-      assertEquals(1, fourAyes.votes(parish, AYE).judge(ordinary).refused().size());
+      assertEquals(1, fourAyes.votes(parish, AYE).evaluate(ordinary).refused().size());
     }
 
     @Test
-    void words_say_that_the_absent_have_not_voted_for_it() {
+    void the_description_says_that_absent_members_have_not_voted_for_it() {
       assertEquals(
           "All responsible authorities must vote for it; whoever is absent has not.",
           financial.words());
@@ -117,14 +117,20 @@ class MiltonKeynesVotingTest {
     @Test
     void a_member_in_the_room_votes() {
       VoteVerdict verdict =
-          Table.of(leader, health, gp).votes(leader, AYE).votes(health, AYE).judge(inTheRoom);
+          VotingScenario.of(leader, health, gp)
+              .votes(leader, AYE)
+              .votes(health, AYE)
+              .evaluate(inTheRoom);
       assertEquals(State.CARRIED, verdict.state());
     }
 
     @Test
     void the_vote_of_a_member_who_joins_remotely_is_not_recorded() {
       VoteVerdict verdict =
-          Table.of(leader, health, remote(gp)).votes(gp, NO).votes(leader, AYE).judge(inTheRoom);
+          VotingScenario.of(leader, health, remote(gp))
+              .votes(gp, NO)
+              .votes(leader, AYE)
+              .evaluate(inTheRoom);
       assertEquals(
           List.of("Member of gp is not in the room, so their vote is not recorded."),
           verdict.refused().stream().map(Reason::says).toList());
@@ -133,13 +139,14 @@ class MiltonKeynesVotingTest {
 
     @Test
     void the_vote_of_an_invited_expert_is_refused() {
-      Attendee expert = Someone.guest("The expert", AttendanceClass.INVITEE);
-      VoteVerdict verdict = Table.of(leader, expert).votes(expert, AYE).judge(inTheRoom);
+      Attendee expert = AttendeeFixtures.guest("The expert", AttendanceClass.INVITEE);
+      VoteVerdict verdict =
+          VotingScenario.of(leader, expert).votes(expert, AYE).evaluate(inTheRoom);
       assertEquals("The expert is invited, not a member.", verdict.refused().get(0).says());
     }
 
     @Test
-    void words_name_the_room() {
+    void the_description_mentions_the_room() {
       assertEquals(
           "Members in the room vote; more than half of those present who may vote carries.",
           inTheRoom.words());

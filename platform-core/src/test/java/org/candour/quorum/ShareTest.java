@@ -12,13 +12,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ShareTest {
   @ParameterizedTest(name = "{0} in {1} of {2} is {3}")
   @CsvSource({"1, 2, 6, 3", "1, 2, 7, 3", "1, 3, 7, 2", "2, 3, 9, 6"})
-  void rounds_down_so_that_the_share_is_never_passed(int part, int whole, int of, int most) {
+  void rounds_down_so_that_the_share_is_never_exceeded(int part, int whole, int of, int most) {
     assertEquals(most, new Share(part, whole).of(of));
   }
 
   @ParameterizedTest(name = "{2} need {3} others to be {0} in {1}")
   @CsvSource({"1, 2, 3, 3", "1, 2, 7, 7", "1, 3, 2, 4", "2, 3, 4, 2", "2, 3, 5, 3", "1, 2, 0, 0"})
-  void asks_for_as_many_others_as_keep_it(int part, int whole, int capped, int others) {
+  void requires_enough_others_to_stay_within_it(int part, int whole, int capped, int others) {
     assertEquals(others, new Share(part, whole).othersFor(capped));
   }
 
@@ -29,8 +29,8 @@ class ShareTest {
   }
 
   @Test
-  void is_said_in_words() {
-    assertEquals("half", Share.half().words());
-    assertEquals("2 in 3", new Share(2, 3).words());
+  void has_a_description() {
+    assertEquals("half", Share.half().describe());
+    assertEquals("2 in 3", new Share(2, 3).describe());
   }
 }

@@ -1,7 +1,7 @@
 package org.candour.quorum;
 
-import static org.candour.quorum.Someone.member;
-import static org.candour.quorum.Someone.onTerms;
+import static org.candour.quorum.AttendeeFixtures.member;
+import static org.candour.quorum.AttendeeFixtures.onTerms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,7 +21,7 @@ class StockportAndKentQuorumTest {
   class Stockport {
     @Test
     void says_that_the_framework_does_not_set_one() {
-      QuorumVerdict verdict = QuorumNotSet.silent().judge(List.of(member("health")));
+      QuorumVerdict verdict = QuorumNotSet.silent().evaluate(List.of(member("health")));
       assertEquals("Quorum is not set by this framework.", verdict.says());
       assertEquals(State.NOT_SET, verdict.state());
     }
@@ -29,7 +29,7 @@ class StockportAndKentQuorumTest {
     @Test
     void adopting_nothing_changes_nothing() {
       assertEquals(
-          State.NOT_SET, new QuorumNotSet(Optional.empty(), true).judge(List.of()).state());
+          State.NOT_SET, new QuorumNotSet(Optional.empty(), true).evaluate(List.of()).state());
     }
   }
 
@@ -41,17 +41,17 @@ class StockportAndKentQuorumTest {
     private final Quorum recommended =
         new EachOf(
             List.of(
-                Party.tagged("council-partner", "the council"),
-                Party.tagged("police-partner", "the police"),
-                Party.tagged("health-partner", "health")),
-            Remote.COUNTS);
+                QuorumParty.tagged("council-partner", "the council"),
+                QuorumParty.tagged("police-partner", "the police"),
+                QuorumParty.tagged("health-partner", "health")),
+            RemoteAttendanceRule.COUNTS);
     private final List<Attendee> withoutSocialWork =
         List.of(teamManager, member("police", "police-partner"), member("icb", "health-partner"));
 
     @Test
     void the_team_manager_would_not_make_up_for_the_social_work_lead() {
       QuorumVerdict verdict =
-          new QuorumNotSet(Optional.of(recommended), false).judge(withoutSocialWork);
+          new QuorumNotSet(Optional.of(recommended), false).evaluate(withoutSocialWork);
       assertEquals(State.NOT_SET, verdict.state());
       assertTrue(verdict.says().contains("That would not be met."));
       assertEquals(
@@ -62,11 +62,11 @@ class StockportAndKentQuorumTest {
     void nor_does_the_team_manager_once_the_partnership_adopts_it() {
       assertEquals(
           State.NOT_QUORATE,
-          new QuorumNotSet(Optional.of(recommended), true).judge(withoutSocialWork).state());
+          new QuorumNotSet(Optional.of(recommended), true).evaluate(withoutSocialWork).state());
     }
 
     @Test
-    void words_say_what_is_recommended() {
+    void the_description_states_the_recommendation() {
       assertEquals(
           "Quorum is not set by this framework. Recommended: one from each of: the council, the"
               + " police and health.",

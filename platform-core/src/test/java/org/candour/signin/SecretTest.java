@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.candour.casework.secret.Seal;
+import org.candour.casework.secret.AesGcmCipher;
 import org.candour.casework.secret.Secret;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A browser's secret")
 class SecretTest {
-  private static final Octets TEXT = Octets.utf8("Alex was seen on Monday");
+  private static final ByteString TEXT = ByteString.utf8("Alex was seen on Monday");
 
   @Test
-  void is_never_the_same_twice_and_is_known_again_by_its_words() {
-    Secret one = Secret.made();
-    assertNotEquals(one.words(), Secret.made().words());
-    assertEquals(one.hash(), Secret.of(one.words()).orElseThrow().hash());
+  void is_unique_and_round_trips_through_its_text_form() {
+    Secret secret = Secret.generate();
+    assertNotEquals(secret.value(), Secret.generate().value());
+    assertEquals(secret.hash(), Secret.of(secret.value()).orElseThrow().hash());
   }
 
   @ParameterizedTest
@@ -38,49 +38,50 @@ class SecretTest {
         "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=",
         "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
       })
-  void is_nothing_else_that_a_cookie_may_say(String cookie) {
-    assertEquals(Optional.empty(), Secret.of(cookie).map(Secret::words));
+  void rejects_any_other_cookie_value(String cookie) {
+    assertEquals(Optional.empty(), Secret.of(cookie).map(Secret::value));
   }
 
   @Test
-  void does_not_show_in_what_is_kept_made_from_it_or_printed() {
-    Secret secret = Secret.made();
-    assertFalse(secret.hash().hex().contains(secret.words()));
-    assertFalse(secret.toString().contains(secret.words()));
-    assertArrayEquals(secret.derived("a"), secret.derived("a"));
-    assertFalse(Arrays.equals(secret.derived("a"), secret.derived("b")));
+  void does_not_appear_in_stored_derived_or_printed_values() {
+    Secret secret = Secret.generate();
+    assertFalse(secret.hash().hex().contains(secret.value()));
+    assertFalse(secret.toString().contains(secret.value()));
+    assertArrayEquals(secret.derive("a"), secret.derive("a"));
+    assertFalse(Arrays.equals(secret.derive("a"), secret.derive("b")));
   }
 
   @Nested
   @DisplayName("encrypts so that the ciphertext")
-  class Sealed {
-    private final Secret secret = Secret.made();
-    private final Octets sealed = Seal.of(secret, "text", "about").close(TEXT);
+  class Encrypted {
+    private final Secret secret = Secret.generate();
+    private final ByteString sealed = AesGcmCipher.of(secret, "text", "about").encrypt(TEXT);
 
     @Test
     void can_be_read_with_it() {
-      assertEquals(Optional.of(TEXT), Seal.of(secret, "text", "about").open(sealed));
+      assertEquals(Optional.of(TEXT), AesGcmCipher.of(secret, "text", "about").decrypt(sealed));
     }
 
     @Test
-    void says_nothing_and_is_never_written_the_same_twice() {
+    void reveals_nothing_and_differs_every_time() {
       assertFalse(sealed.hex().contains(TEXT.hex()));
-      assertNotEquals(sealed, Seal.of(secret, "text", "about").close(TEXT));
+      assertNotEquals(sealed, AesGcmCipher.of(secret, "text", "about").encrypt(TEXT));
     }
 
     @Test
     void cannot_be_read_with_another_for_another_purpose_or_in_the_place_of_another() {
-      assertTrue(Seal.of(Secret.made(), "text", "about").open(sealed).isEmpty());
-      assertTrue(Seal.of(secret, "other", "about").open(sealed).isEmpty());
-      assertTrue(Seal.of(secret, "text", "another").open(sealed).isEmpty());
+      assertTrue(AesGcmCipher.of(Secret.generate(), "text", "about").decrypt(sealed).isEmpty());
+      assertTrue(AesGcmCipher.of(secret, "other", "about").decrypt(sealed).isEmpty());
+      assertTrue(AesGcmCipher.of(secret, "text", "another").decrypt(sealed).isEmpty());
     }
 
     @Test
     void cannot_be_changed() {
       byte[] bent = sealed.array();
       bent[bent.length - 1] ^= 1;
-      assertTrue(Seal.of(secret, "text", "about").open(Octets.of(bent)).isEmpty());
-      assertTrue(Seal.of(secret, "text", "about").open(Octets.utf8("short")).isEmpty());
+      assertTrue(AesGcmCipher.of(secret, "text", "about").decrypt(ByteString.of(bent)).isEmpty());
+      assertTrue(
+          AesGcmCipher.of(secret, "text", "about").decrypt(ByteString.utf8("short")).isEmpty());
     }
   }
 }

@@ -1,6 +1,6 @@
 package org.candour.time;
 
-import static org.candour.time.Given.day;
+import static org.candour.time.TimeFixtures.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 

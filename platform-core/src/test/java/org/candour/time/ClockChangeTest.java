@@ -1,13 +1,13 @@
 package org.candour.time;
 
-import static org.candour.time.Given.at;
-import static org.candour.time.Given.count;
-import static org.candour.time.Given.day;
-import static org.candour.time.Given.days;
-import static org.candour.time.Given.hours;
-import static org.candour.time.Given.on;
-import static org.candour.time.Given.utc;
-import static org.candour.time.Given.workingDays;
+import static org.candour.time.TimeFixtures.at;
+import static org.candour.time.TimeFixtures.count;
+import static org.candour.time.TimeFixtures.day;
+import static org.candour.time.TimeFixtures.days;
+import static org.candour.time.TimeFixtures.hours;
+import static org.candour.time.TimeFixtures.on;
+import static org.candour.time.TimeFixtures.utc;
+import static org.candour.time.TimeFixtures.workingDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,7 +27,7 @@ class ClockChangeTest {
 
     @Test
     void twenty_four_real_hours_end_an_hour_later_by_the_clock() {
-      Reckoning limit = count(hours(24), at("Sat 28 Mar 2026 16:00"));
+      DeadlineCalculation limit = count(hours(24), at("Sat 28 Mar 2026 16:00"));
 
       assertEquals(at("Sun 29 Mar 2026 17:00").instant(), limit.lastMoment());
       assertEquals("29 March 2026 at 5pm: 24 hours after 28 March 2026 at 4pm", limit.words());
@@ -41,11 +41,11 @@ class ClockChangeTest {
 
     @Test
     void a_limit_of_days_ends_at_the_end_of_the_day_in_summer_time() {
-      Reckoning limit = count(days(1), at("Sat 28 Mar 2026 16:00"));
+      DeadlineCalculation limit = count(days(1), at("Sat 28 Mar 2026 16:00"));
 
       assertEquals(Instant.parse("2026-03-29T23:00:00Z"), limit.tooLateFrom());
-      assertFalse(limit.late(utc("2026-03-29T22:59:59.999999Z")));
-      assertTrue(limit.late(utc("2026-03-29T23:00:00Z")));
+      assertFalse(limit.isLate(utc("2026-03-29T22:59:59.999999Z")));
+      assertTrue(limit.isLate(utc("2026-03-29T23:00:00Z")));
     }
 
     @Test
@@ -62,7 +62,7 @@ class ClockChangeTest {
 
     @Test
     void twenty_four_real_hours_end_an_hour_earlier_by_the_clock() {
-      Reckoning limit = count(hours(24), at("Sat 24 Oct 2026 16:00"));
+      DeadlineCalculation limit = count(hours(24), at("Sat 24 Oct 2026 16:00"));
 
       assertEquals(at("Sun 25 Oct 2026 15:00").instant(), limit.lastMoment());
     }
@@ -75,15 +75,15 @@ class ClockChangeTest {
 
     @Test
     void a_limit_of_days_lasts_until_the_end_of_the_long_day() {
-      Reckoning limit = count(days(1), on("Sat 24 Oct 2026"));
+      DeadlineCalculation limit = count(days(1), on("Sat 24 Oct 2026"));
 
-      assertFalse(limit.late(utc("2026-10-25T23:30:00Z")));
-      assertTrue(limit.late(utc("2026-10-26T00:00:00Z")));
+      assertFalse(limit.isLate(utc("2026-10-25T23:30:00Z")));
+      assertTrue(limit.isLate(utc("2026-10-26T00:00:00Z")));
     }
 
     @Test
     void working_days_over_the_weekend_are_not_shifted() {
-      Reckoning limit = count(workingDays(1), at("Fri 23 Oct 2026 23:30"));
+      DeadlineCalculation limit = count(workingDays(1), at("Fri 23 Oct 2026 23:30"));
 
       assertEquals(day("Mon 26 Oct 2026"), limit.day());
       assertEquals(Instant.parse("2026-10-27T00:00:00Z"), limit.tooLateFrom());
@@ -98,7 +98,7 @@ class ClockChangeTest {
     }
 
     @Test
-    void the_hours_on_either_side_need_no_such_words() {
+    void the_hours_on_either_side_need_no_such_qualifier() {
       assertEquals("25 October 2026 at 12:59am", utc("2026-10-24T23:59:00Z").words());
       assertEquals("25 October 2026 at 2am", utc("2026-10-25T02:00:00Z").words());
     }
@@ -111,6 +111,6 @@ class ClockChangeTest {
   }
 
   private static Duration length(String day) {
-    return Duration.between(Civil.startOf(day(day)), Civil.endOf(day(day)));
+    return Duration.between(LondonTime.startOf(day(day)), LondonTime.endOf(day(day)));
   }
 }

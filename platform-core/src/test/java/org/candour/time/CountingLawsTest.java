@@ -1,9 +1,9 @@
 package org.candour.time;
 
-import static org.candour.time.Given.ENGLAND_AND_WALES;
-import static org.candour.time.Given.count;
-import static org.candour.time.Given.day;
-import static org.candour.time.Given.workingDays;
+import static org.candour.time.TimeFixtures.ENGLAND_AND_WALES;
+import static org.candour.time.TimeFixtures.count;
+import static org.candour.time.TimeFixtures.day;
+import static org.candour.time.TimeFixtures.workingDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 class CountingLawsTest {
 
   @Test
-  void some_and_then_some_more_is_as_many_together() {
-    always(
+  void counting_in_two_parts_equals_counting_the_sum() {
+    forAll(
         (anchor, amount) -> {
           int more = amount / 3;
           LocalDate inTwo =
-              count(workingDays(more), new On(count(workingDays(amount), anchor).day())).day();
+              count(workingDays(more), new OnDate(count(workingDays(amount), anchor).day())).day();
 
           assertEquals(count(workingDays(amount + more), anchor).day(), inTwo);
         });
@@ -35,7 +35,7 @@ class CountingLawsTest {
 
   @Test
   void an_extension_is_as_if_the_limit_had_been_longer_from_the_start() {
-    always(
+    forAll(
         (anchor, amount) -> {
           LocalDate whole = count(workingDays(amount + 7), anchor).day();
 
@@ -47,28 +47,28 @@ class CountingLawsTest {
   }
 
   @Test
-  void the_limit_ends_on_a_working_day_with_exactly_so_many_after_the_anchor() {
-    always(
+  void the_limit_ends_on_a_working_day_exactly_that_many_after_the_anchor() {
+    forAll(
         (anchor, amount) -> {
           LocalDate end = count(workingDays(amount), anchor).day();
 
-          assertTrue(ENGLAND_AND_WALES.works(end));
+          assertTrue(ENGLAND_AND_WALES.isWorkingDay(end));
           assertEquals(
               amount,
               anchor
                   .day()
                   .plusDays(1)
                   .datesUntil(end.plusDays(1))
-                  .filter(ENGLAND_AND_WALES::works)
+                  .filter(ENGLAND_AND_WALES::isWorkingDay)
                   .count());
         });
   }
 
   @Test
   void day_n_by_the_inclusive_count_is_one_working_day_sooner_or_the_same_from_a_closed_day() {
-    always(
+    forAll(
         (anchor, amount) -> {
-          int elapsed = ENGLAND_AND_WALES.works(anchor.day()) ? amount - 1 : amount;
+          int elapsed = ENGLAND_AND_WALES.isWorkingDay(anchor.day()) ? amount - 1 : amount;
 
           assertEquals(count(workingDays(elapsed), anchor).day(), count(day(amount), anchor).day());
         });
@@ -76,15 +76,15 @@ class CountingLawsTest {
 
   @Test
   void what_was_skipped_is_every_closure_on_the_way_and_no_weekend() {
-    always(
+    forAll(
         (anchor, amount) -> {
-          Reckoning limit = count(workingDays(amount), anchor);
+          DeadlineCalculation limit = count(workingDays(amount), anchor);
           long weekdays =
               anchor
                   .day()
                   .plusDays(1)
                   .datesUntil(limit.day().plusDays(1))
-                  .filter(day -> !WorkingCalendar.weekend(day))
+                  .filter(day -> !WorkingCalendar.isWeekend(day))
                   .count();
 
           assertEquals(weekdays - amount, limit.skipped().size());
@@ -93,21 +93,21 @@ class CountingLawsTest {
 
   @Test
   void the_last_moment_is_in_time_and_the_next_is_late() {
-    always(
+    forAll(
         (anchor, amount) -> {
-          Reckoning limit = count(workingDays(amount), anchor);
+          DeadlineCalculation limit = count(workingDays(amount), anchor);
 
-          assertFalse(limit.late(limit.lastMoment()));
-          assertTrue(limit.late(limit.tooLateFrom()));
-          assertEquals(limit.day(), Civil.dayOf(limit.lastMoment()));
+          assertFalse(limit.isLate(limit.lastMoment()));
+          assertTrue(limit.isLate(limit.tooLateFrom()));
+          assertEquals(limit.day(), LondonTime.dayOf(limit.lastMoment()));
         });
   }
 
-  private static void always(ObjIntConsumer<On> law) {
+  private static void forAll(ObjIntConsumer<OnDate> law) {
     Random random = new Random(15);
     for (int round = 0; round < 1000; round++) {
       LocalDate anchor = day("Wed 1 Jan 2025").plusDays(random.nextInt(1000));
-      law.accept(new On(anchor), 1 + random.nextInt(40));
+      law.accept(new OnDate(anchor), 1 + random.nextInt(40));
     }
   }
 }

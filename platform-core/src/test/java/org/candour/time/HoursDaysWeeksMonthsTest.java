@@ -1,15 +1,15 @@
 package org.candour.time;
 
-import static org.candour.time.Given.at;
-import static org.candour.time.Given.count;
-import static org.candour.time.Given.day;
-import static org.candour.time.Given.days;
-import static org.candour.time.Given.hours;
-import static org.candour.time.Given.months;
-import static org.candour.time.Given.monthsAndAHalf;
-import static org.candour.time.Given.on;
-import static org.candour.time.Given.weeks;
-import static org.candour.time.Given.workingDays;
+import static org.candour.time.TimeFixtures.at;
+import static org.candour.time.TimeFixtures.count;
+import static org.candour.time.TimeFixtures.day;
+import static org.candour.time.TimeFixtures.days;
+import static org.candour.time.TimeFixtures.hours;
+import static org.candour.time.TimeFixtures.months;
+import static org.candour.time.TimeFixtures.monthsAndAHalf;
+import static org.candour.time.TimeFixtures.on;
+import static org.candour.time.TimeFixtures.weeks;
+import static org.candour.time.TimeFixtures.workingDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -31,10 +31,10 @@ class HoursDaysWeeksMonthsTest {
   @DisplayName("Hours from a day whose hour is not known")
   class HoursFromADay {
 
-    private final Reckoning limit = count(hours(24), on("Sat 7 Mar 2026"));
+    private final DeadlineCalculation limit = count(hours(24), on("Sat 7 Mar 2026"));
 
     @Test
-    void count_from_the_start_of_the_day_and_are_marked_assumed() {
+    void count_from_the_start_of_the_day_and_are_flagged_as_assumed() {
       assertTrue(limit.assumed());
       assertEquals(day("Sat 7 Mar 2026"), limit.day());
       assertEquals(
@@ -45,8 +45,8 @@ class HoursDaysWeeksMonthsTest {
 
     @Test
     void are_over_when_the_next_day_begins() {
-      assertFalse(limit.late(on("Sat 7 Mar 2026")));
-      assertTrue(limit.late(on("Sun 8 Mar 2026")));
+      assertFalse(limit.isLate(on("Sat 7 Mar 2026")));
+      assertTrue(limit.isLate(on("Sun 8 Mar 2026")));
     }
   }
 
@@ -54,7 +54,7 @@ class HoursDaysWeeksMonthsTest {
   @DisplayName("Hours from a moment")
   class HoursFromAMoment {
 
-    private final Reckoning limit = count(hours(24), at("Fri 6 Mar 2026 16:00"));
+    private final DeadlineCalculation limit = count(hours(24), at("Fri 6 Mar 2026 16:00"));
 
     @Test
     void assume_nothing() {
@@ -62,16 +62,16 @@ class HoursDaysWeeksMonthsTest {
     }
 
     @Test
-    void leave_a_thing_known_to_the_last_day_only_in_time_since_it_may_have_been() {
-      assertFalse(limit.late(on("Sat 7 Mar 2026")));
-      assertTrue(limit.late(on("Sun 8 Mar 2026")));
+    void treat_a_date_only_event_on_the_last_day_as_in_time() {
+      assertFalse(limit.isLate(on("Sat 7 Mar 2026")));
+      assertTrue(limit.isLate(on("Sun 8 Mar 2026")));
     }
 
     @Test
     void are_late_from_the_next_microsecond() {
       assertEquals(Instant.parse("2026-03-07T16:00:00.000001Z"), limit.tooLateFrom());
-      assertFalse(limit.late(Instant.parse("2026-03-07T16:00:00Z")));
-      assertTrue(limit.late(Instant.parse("2026-03-07T16:00:00.000001Z")));
+      assertFalse(limit.isLate(Instant.parse("2026-03-07T16:00:00Z")));
+      assertTrue(limit.isLate(Instant.parse("2026-03-07T16:00:00.000001Z")));
     }
 
     @Test
@@ -94,7 +94,7 @@ class HoursDaysWeeksMonthsTest {
 
     @Test
     void count_weekends_and_bank_holidays_and_so_skip_nothing() {
-      Reckoning limit = count(days(4), at("Thu 2 Apr 2026 9:15"));
+      DeadlineCalculation limit = count(days(4), at("Thu 2 Apr 2026 9:15"));
 
       assertEquals(day("Mon 6 Apr 2026"), limit.day());
       assertEquals(List.of(), limit.skipped());
@@ -103,10 +103,10 @@ class HoursDaysWeeksMonthsTest {
 
     @Test
     void are_over_when_the_day_is_whatever_the_hour_they_began() {
-      Reckoning limit = count(weeks(1), at("Thu 2 Apr 2026 9:15"));
+      DeadlineCalculation limit = count(weeks(1), at("Thu 2 Apr 2026 9:15"));
 
-      assertFalse(limit.late(at("Thu 9 Apr 2026 23:59")));
-      assertTrue(limit.late(at("Fri 10 Apr 2026 0:00")));
+      assertFalse(limit.isLate(at("Thu 9 Apr 2026 23:59")));
+      assertTrue(limit.isLate(at("Fri 10 Apr 2026 0:00")));
       assertEquals("9 April 2026: 1 week after 2 April 2026", limit.words());
     }
   }
@@ -145,7 +145,7 @@ class HoursDaysWeeksMonthsTest {
 
     @Test
     void are_certain_because_no_bank_holiday_can_move_them() {
-      On late = on("Fri 31 Dec 2027");
+      OnDate late = on("Fri 31 Dec 2027");
 
       for (Limit limit : List.of(hours(24), days(5), weeks(2), months(6), monthsAndAHalf(5))) {
         assertFalse(count(limit, late).provisional(), limit.words());
@@ -158,7 +158,7 @@ class HoursDaysWeeksMonthsTest {
   class TheAmount {
 
     @Test
-    void is_one_or_many_in_words() {
+    void is_described_in_singular_or_plural() {
       assertEquals("1 hour", hours(1).words());
       assertEquals("1 working day", workingDays(1).words());
       assertEquals("10 working days (the day of receipt is day 1)", day(10).words());
@@ -179,7 +179,7 @@ class HoursDaysWeeksMonthsTest {
     }
 
     @Test
-    void may_be_as_large_as_the_most() {
+    void may_equal_the_maximum() {
       assertEquals(10_000, new Days(10_000).count());
     }
   }

@@ -1,9 +1,9 @@
 package org.candour.time;
 
-import static org.candour.time.Given.count;
-import static org.candour.time.Given.day;
-import static org.candour.time.Given.months;
-import static org.candour.time.Given.on;
+import static org.candour.time.TimeFixtures.count;
+import static org.candour.time.TimeFixtures.day;
+import static org.candour.time.TimeFixtures.months;
+import static org.candour.time.TimeFixtures.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,7 +25,7 @@ class KentDatesTest {
   @DisplayName("TV-16 A notification received the week before Easter")
   class NotificationBeforeEaster {
 
-    private final On received = on("Wed 25 Mar 2026");
+    private final OnDate received = on("Wed 25 Mar 2026");
 
     @ParameterizedTest(name = "Day {0} is {1}")
     @CsvSource({
@@ -41,7 +41,7 @@ class KentDatesTest {
     }
 
     @Test
-    void and_the_words_say_which_day_was_day_1() {
+    void and_the_explanation_says_which_day_was_day_1() {
       assertEquals(
           "16 April 2026: working day 15, counting 25 March 2026 as day 1, not counting weekends,"
               + " 3 April 2026 (Good Friday) and 6 April 2026 (Easter Monday)",
@@ -53,7 +53,7 @@ class KentDatesTest {
   @DisplayName("TV-17 A published report stays available for at least a year")
   class Publication {
 
-    private final Reckoning year = count(months(12), on("Sun 1 Mar 2026"));
+    private final DeadlineCalculation year = count(months(12), on("Sun 1 Mar 2026"));
 
     @Test
     void it_may_be_withdrawn_on_the_same_day_of_the_next_year_and_not_before() {

@@ -23,34 +23,36 @@ class LastMomentTest {
   void a_month_from_and_including_a_day_ends_on_the_day_before_its_date() {
     assertEquals(
         LocalDate.of(2026, 4, 9),
-        new Including(new Months(1, false)).from(new On(TUESDAY), CALENDAR).day());
+        new InclusiveLimit(new Months(1, false)).from(new OnDate(TUESDAY), CALENDAR).day());
     assertEquals(
         LocalDate.of(2026, 3, 16),
-        new Including(new WorkingDays(5, Counting.RECEIPT_IS_DAY_0))
-            .from(new On(TUESDAY), CALENDAR)
+        new InclusiveLimit(new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_0))
+            .from(new OnDate(TUESDAY), CALENDAR)
             .day());
   }
 
   @Test
   void noon_is_in_time_and_a_moment_later_is_late_in_summer_too() {
-    Reckoning noon = new UntilTime(new Days(30), LocalTime.NOON).from(new On(TUESDAY), CALENDAR);
+    DeadlineCalculation noon =
+        new UntilTime(new Days(30), LocalTime.NOON).from(new OnDate(TUESDAY), CALENDAR);
     assertEquals("9 April 2026 at midday", noon.date());
-    assertFalse(noon.late(new At(noon.lastMoment())));
-    assertTrue(noon.late(new At(noon.tooLateFrom())));
+    assertFalse(noon.isLate(new AtInstant(noon.lastMoment())));
+    assertTrue(noon.isLate(new AtInstant(noon.tooLateFrom())));
   }
 
   @Test
   void days_of_the_week_and_days_off_are_barred_until_the_next_that_is_free() {
-    Barred fridays = new Barred.OfTheWeek(Set.of(DayOfWeek.FRIDAY), CALENDAR);
-    assertEquals(LocalDate.of(2026, 3, 14), fridays.free(LocalDate.of(2026, 3, 13)));
-    Barred off = new Barred.OfTheWeek(Set.of(), CALENDAR);
-    assertEquals(LocalDate.of(2026, 4, 6), off.free(LocalDate.of(2026, 4, 3)));
+    BlackoutDays fridays = new BlackoutDays.OfTheWeek(Set.of(DayOfWeek.FRIDAY), CALENDAR);
+    assertEquals(LocalDate.of(2026, 3, 14), fridays.firstAllowedFrom(LocalDate.of(2026, 3, 13)));
+    BlackoutDays off = new BlackoutDays.OfTheWeek(Set.of(), CALENDAR);
+    assertEquals(LocalDate.of(2026, 4, 6), off.firstAllowedFrom(LocalDate.of(2026, 4, 3)));
     assertFalse(off.holds(TUESDAY));
   }
 
   @Test
   void the_days_round_an_anniversary_are_barred_each_year_and_not_before_the_event() {
-    Barred near = new Barred.Yearly(new Days(3), new On(LocalDate.of(2026, 1, 1)), CALENDAR);
+    BlackoutDays near =
+        new BlackoutDays.Yearly(new Days(3), new OnDate(LocalDate.of(2026, 1, 1)), CALENDAR);
     assertTrue(near.holds(LocalDate.of(2027, 12, 30)));
     assertTrue(near.holds(LocalDate.of(2028, 1, 4)));
     assertFalse(near.holds(LocalDate.of(2028, 1, 5)));

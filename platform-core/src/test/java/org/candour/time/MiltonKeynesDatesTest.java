@@ -1,14 +1,14 @@
 package org.candour.time;
 
-import static org.candour.time.Given.ENGLAND_AND_WALES;
-import static org.candour.time.Given.at;
-import static org.candour.time.Given.count;
-import static org.candour.time.Given.day;
-import static org.candour.time.Given.days;
-import static org.candour.time.Given.hours;
-import static org.candour.time.Given.months;
-import static org.candour.time.Given.on;
-import static org.candour.time.Given.workingDays;
+import static org.candour.time.TimeFixtures.ENGLAND_AND_WALES;
+import static org.candour.time.TimeFixtures.at;
+import static org.candour.time.TimeFixtures.count;
+import static org.candour.time.TimeFixtures.day;
+import static org.candour.time.TimeFixtures.days;
+import static org.candour.time.TimeFixtures.hours;
+import static org.candour.time.TimeFixtures.months;
+import static org.candour.time.TimeFixtures.on;
+import static org.candour.time.TimeFixtures.workingDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,7 +28,7 @@ class MiltonKeynesDatesTest {
   @DisplayName("TV-01 The serious incident notice is due 5 working days after the council is aware")
   class SeriousIncidentNotice {
 
-    private final Reckoning notice = count(workingDays(5), on("Thu 2 Apr 2026"));
+    private final DeadlineCalculation notice = count(workingDays(5), on("Thu 2 Apr 2026"));
 
     @Test
     void from_the_day_before_easter_it_is_due_on_the_monday_after_next() {
@@ -66,11 +66,11 @@ class MiltonKeynesDatesTest {
     @Test
     @DisplayName("TV-03 15 working days of referral and Day 15 are one day")
     void fifteen_working_days_of_referral_and_day_15_are_one_day() {
-      Reckoning decision = count(workingDays(15), on("Mon 2 Mar 2026"));
+      DeadlineCalculation decision = count(workingDays(15), on("Mon 2 Mar 2026"));
 
       assertEquals(day("Mon 23 Mar 2026"), decision.day());
-      assertFalse(decision.late(at("Mon 23 Mar 2026 23:59")));
-      assertTrue(decision.late(at("Tue 24 Mar 2026 0:00")));
+      assertFalse(decision.isLate(at("Mon 23 Mar 2026 23:59")));
+      assertTrue(decision.isLate(at("Tue 24 Mar 2026 0:00")));
     }
   }
 
@@ -104,7 +104,7 @@ class MiltonKeynesDatesTest {
   @DisplayName("TV-06 A professional refers within 24 hours of being aware")
   class ReferralByAProfessional {
 
-    private final Reckoning referral = count(hours(24), at("Fri 6 Mar 2026 16:00"));
+    private final DeadlineCalculation referral = count(hours(24), at("Fri 6 Mar 2026 16:00"));
 
     @Test
     void by_the_clock_so_a_weekend_does_not_stop_it() {
@@ -114,8 +114,8 @@ class MiltonKeynesDatesTest {
 
     @Test
     void at_the_very_minute_it_is_in_time_and_a_minute_later_it_is_late() {
-      assertFalse(referral.late(at("Sat 7 Mar 2026 16:00")));
-      assertTrue(referral.late(at("Sat 7 Mar 2026 16:01")));
+      assertFalse(referral.isLate(at("Sat 7 Mar 2026 16:00")));
+      assertTrue(referral.isLate(at("Sat 7 Mar 2026 16:01")));
     }
   }
 
@@ -133,8 +133,8 @@ class MiltonKeynesDatesTest {
   @DisplayName("TV-08 The national Panel has its copy at least 7 working days before publication")
   class CopyForThePanel {
 
-    private final AtLeastBefore rule = new AtLeastBefore(workingDays(7));
-    private final On sent = on("Mon 23 Mar 2026");
+    private final MinimumGap rule = new MinimumGap(workingDays(7));
+    private final OnDate sent = on("Mon 23 Mar 2026");
 
     @Test
     void the_earliest_publication_is_the_seventh_working_day_after_the_copy() {
@@ -166,7 +166,7 @@ class MiltonKeynesDatesTest {
       Age age = Age.on(day("Mon 9 Mar 2026"), born).orElseThrow();
 
       assertEquals(new Age(24), age);
-      assertTrue(age.under(25));
+      assertTrue(age.isUnder(25));
     }
 
     @Test
@@ -174,7 +174,7 @@ class MiltonKeynesDatesTest {
       Age age = Age.on(day("Tue 10 Mar 2026"), born).orElseThrow();
 
       assertEquals(new Age(25), age);
-      assertFalse(age.under(25));
+      assertFalse(age.isUnder(25));
     }
   }
 }

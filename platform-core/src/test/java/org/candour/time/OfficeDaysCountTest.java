@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A statutory limit")
 class OfficeDaysCountTest {
-  private static final On THURSDAY = new On(LocalDate.of(2026, 12, 17));
+  private static final OnDate THURSDAY = new OnDate(LocalDate.of(2026, 12, 17));
   private static final LocalDate CHRISTMAS = LocalDate.of(2026, 12, 25);
   private static final LocalDate TRAINING = LocalDate.of(2026, 12, 21);
 
@@ -21,10 +21,10 @@ class OfficeDaysCountTest {
           "england-and-wales", 1, Map.of(CHRISTMAS, "Christmas Day"), LocalDate.of(2027, 12, 31));
 
   private static final WorkingCalendar OWN =
-      BANK_HOLIDAYS.alsoClosed(
+      BANK_HOLIDAYS.withClosures(
           "ours", 2, Map.of(TRAINING, "office closed: Training", CHRISTMAS, "office closed: Ours"));
 
-  private static final Limit FIVE = new WorkingDays(5, Counting.RECEIPT_IS_DAY_0);
+  private static final Limit FIVE = new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_0);
   private static final Limit BY_LAW = new OfficeDaysCount(FIVE);
 
   @Test
@@ -35,9 +35,9 @@ class OfficeDaysCountTest {
   }
 
   @Test
-  void still_passes_over_bank_holidays_also_those_on_which_the_office_says_that_it_is_closed() {
-    On friday = new On(LocalDate.of(2026, 12, 18));
-    Reckoning due = BY_LAW.from(friday, OWN);
+  void still_skips_bank_holidays_even_those_that_are_also_closure_days() {
+    OnDate friday = new OnDate(LocalDate.of(2026, 12, 18));
+    DeadlineCalculation due = BY_LAW.from(friday, OWN);
     assertEquals(LocalDate.of(2026, 12, 28), due.day());
     assertTrue(due.words().contains("Christmas Day"), due.words());
     assertFalse(due.words().contains("Training"), due.words());
@@ -45,19 +45,20 @@ class OfficeDaysCountTest {
   }
 
   @Test
-  void goes_on_so_when_it_is_extended_or_ends_at_a_time() {
-    Reckoning longer = BY_LAW.from(new On(LocalDate.of(2026, 12, 10)), OWN).extendedBy(FIVE);
+  void is_counted_the_same_way_when_extended_or_ending_at_a_time() {
+    DeadlineCalculation longer =
+        BY_LAW.from(new OnDate(LocalDate.of(2026, 12, 10)), OWN).extendedBy(FIVE);
     assertEquals(LocalDate.of(2026, 12, 24), longer.day());
     Limit by = new UntilTime(BY_LAW, java.time.LocalTime.NOON);
     assertEquals(LocalDate.of(2026, 12, 24), by.from(THURSDAY, OWN).day());
-    assertEquals(LocalDate.of(2026, 12, 28), by.byTheOffice().from(THURSDAY, OWN).day());
+    assertEquals(LocalDate.of(2026, 12, 28), by.skippingClosures().from(THURSDAY, OWN).day());
   }
 
   @Test
   void is_counted_back_in_the_same_way() {
-    On published = new On(LocalDate.of(2026, 12, 24));
-    assertEquals(LocalDate.of(2026, 12, 17), new Before(BY_LAW).from(published, OWN).day());
-    assertEquals(LocalDate.of(2026, 12, 16), new Before(FIVE).from(published, OWN).day());
+    OnDate published = new OnDate(LocalDate.of(2026, 12, 24));
+    assertEquals(LocalDate.of(2026, 12, 17), new BackwardLimit(BY_LAW).from(published, OWN).day());
+    assertEquals(LocalDate.of(2026, 12, 16), new BackwardLimit(FIVE).from(published, OWN).day());
   }
 
   @Test

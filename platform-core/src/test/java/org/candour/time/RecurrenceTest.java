@@ -16,8 +16,8 @@ class RecurrenceTest {
       new WorkingCalendar("none", 1, Map.of(), LocalDate.MAX);
   private static final Recurrence MONTHLY = new Recurrence(new Months(1, false), false);
 
-  private static On on(String day) {
-    return new On(LocalDate.parse(day));
+  private static OnDate on(String day) {
+    return new OnDate(LocalDate.parse(day));
   }
 
   private static List<String> missed(String today, String... done) {
@@ -25,7 +25,7 @@ class RecurrenceTest {
         .on(
             on(today),
             on("2026-01-31"),
-            List.of(done).stream().<When>map(RecurrenceTest::on).toList(),
+            List.of(done).stream().<EventTime>map(RecurrenceTest::on).toList(),
             CALENDAR)
         .missed()
         .stream()
@@ -39,12 +39,12 @@ class RecurrenceTest {
   }
 
   @Test
-  void is_kept_by_one_doing_in_each_period_and_two_in_one_do_not_make_up_for_the_next() {
+  void needs_one_completion_per_period_and_extras_do_not_carry_over() {
     assertEquals(List.of("2026-03-31"), missed("2026-04-15", "2026-02-10", "2026-02-20"));
   }
 
   @Test
-  void is_kept_on_its_last_day_and_the_day_after_is_of_the_next_period() {
+  void is_met_on_its_last_day_and_the_day_after_belongs_to_the_next_period() {
     assertEquals(List.of(), missed("2026-03-01", "2026-02-28"));
     assertEquals(List.of("2026-02-28"), missed("2026-03-01", "2026-03-01"));
   }
@@ -55,14 +55,14 @@ class RecurrenceTest {
   }
 
   @Test
-  void ends_at_some_time_even_when_nobody_looked_for_centuries() {
+  void terminates_even_over_centuries() {
     Recurrence daily = new Recurrence(new Days(1), false);
     assertEquals(
         9_997, daily.on(on("2999-01-01"), on("1900-01-01"), List.of(), CALENDAR).missed().size());
   }
 
   @Test
-  void is_no_matter_of_hours_or_of_nothing() {
+  void rejects_an_interval_in_hours_or_of_zero() {
     assertThrows(IllegalArgumentException.class, () -> new Recurrence(new Hours(24), false));
     assertThrows(IllegalArgumentException.class, () -> new Recurrence(new Days(0), false));
     assertThrows(IllegalArgumentException.class, () -> new Recurrence(new Months(1, true), false));

@@ -1,7 +1,7 @@
 package org.candour.time;
 
-import static org.candour.time.Given.ENGLAND_AND_WALES;
-import static org.candour.time.Given.day;
+import static org.candour.time.TimeFixtures.ENGLAND_AND_WALES;
+import static org.candour.time.TimeFixtures.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,16 +28,16 @@ class WorkingCalendarTest {
 
   @Test
   void works_from_monday_to_friday() {
-    assertTrue(ENGLAND_AND_WALES.works(day("Fri 6 Mar 2026")));
-    assertFalse(ENGLAND_AND_WALES.works(day("Sat 7 Mar 2026")));
-    assertFalse(ENGLAND_AND_WALES.works(day("Sun 8 Mar 2026")));
-    assertTrue(ENGLAND_AND_WALES.works(day("Mon 9 Mar 2026")));
+    assertTrue(ENGLAND_AND_WALES.isWorkingDay(day("Fri 6 Mar 2026")));
+    assertFalse(ENGLAND_AND_WALES.isWorkingDay(day("Sat 7 Mar 2026")));
+    assertFalse(ENGLAND_AND_WALES.isWorkingDay(day("Sun 8 Mar 2026")));
+    assertTrue(ENGLAND_AND_WALES.isWorkingDay(day("Mon 9 Mar 2026")));
   }
 
   @Test
   void does_not_work_on_its_closures() {
-    assertFalse(ENGLAND_AND_WALES.works(day("Fri 3 Apr 2026")));
-    assertTrue(ENGLAND_AND_WALES.works(day("Thu 2 Apr 2026")));
+    assertFalse(ENGLAND_AND_WALES.isWorkingDay(day("Fri 3 Apr 2026")));
+    assertTrue(ENGLAND_AND_WALES.isWorkingDay(day("Thu 2 Apr 2026")));
   }
 
   @Test
@@ -56,12 +56,12 @@ class WorkingCalendarTest {
   }
 
   @Test
-  void tells_the_closures_from_a_day_until_another() {
+  void lists_the_closures_between_two_days() {
     LocalDate christmas = day("Fri 25 Dec 2026");
     LocalDate lastDay = day("Thu 31 Dec 2026");
 
     assertEquals(
-        List.of(new Skipped(christmas, "Christmas Day")),
+        List.of(new SkippedDay(christmas, "Christmas Day")),
         calendar.closedBetween(christmas, lastDay));
     assertEquals(List.of(), calendar.closedBetween(lastDay, christmas));
     assertEquals(List.of(), calendar.closedBetween(lastDay, lastDay));

@@ -1,13 +1,13 @@
 package org.candour.time;
 
-import static org.candour.time.Given.ENGLAND_AND_WALES;
-import static org.candour.time.Given.at;
-import static org.candour.time.Given.count;
-import static org.candour.time.Given.day;
-import static org.candour.time.Given.days;
-import static org.candour.time.Given.hours;
-import static org.candour.time.Given.on;
-import static org.candour.time.Given.workingDays;
+import static org.candour.time.TimeFixtures.ENGLAND_AND_WALES;
+import static org.candour.time.TimeFixtures.at;
+import static org.candour.time.TimeFixtures.count;
+import static org.candour.time.TimeFixtures.day;
+import static org.candour.time.TimeFixtures.days;
+import static org.candour.time.TimeFixtures.hours;
+import static org.candour.time.TimeFixtures.on;
+import static org.candour.time.TimeFixtures.workingDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -37,20 +37,20 @@ class WorkingDaysTest {
     }
 
     @Test
-    void pass_over_a_holiday_that_was_moved_because_it_fell_on_a_weekend() {
-      Reckoning limit = count(workingDays(1), on("Thu 24 Dec 2026"));
+    void skip_a_holiday_that_was_moved_because_it_fell_on_a_weekend() {
+      DeadlineCalculation limit = count(workingDays(1), on("Thu 24 Dec 2026"));
 
       assertEquals(day("Tue 29 Dec 2026"), limit.day());
       assertEquals(
           List.of(
-              new Skipped(day("Fri 25 Dec 2026"), "Christmas Day"),
-              new Skipped(day("Mon 28 Dec 2026"), "Boxing Day (substitute day)")),
+              new SkippedDay(day("Fri 25 Dec 2026"), "Christmas Day"),
+              new SkippedDay(day("Mon 28 Dec 2026"), "Boxing Day (substitute day)")),
           limit.skipped());
     }
 
     @Test
     void count_the_day_itself_as_none() {
-      Reckoning sameDay = count(workingDays(0), on("Mon 6 Apr 2026"));
+      DeadlineCalculation sameDay = count(workingDays(0), on("Mon 6 Apr 2026"));
 
       assertEquals(day("Mon 6 Apr 2026"), sameDay.day());
       assertEquals(
@@ -59,14 +59,14 @@ class WorkingDaysTest {
 
     @Test
     void do_not_list_a_holiday_on_which_the_thing_was_received() {
-      Reckoning limit = count(workingDays(1), on("Mon 6 Apr 2026"));
+      DeadlineCalculation limit = count(workingDays(1), on("Mon 6 Apr 2026"));
 
       assertEquals(day("Tue 7 Apr 2026"), limit.day());
       assertEquals(List.of(), limit.skipped());
     }
 
     @Test
-    void do_not_speak_of_a_weekend_that_was_not_passed_over() {
+    void do_not_mention_a_weekend_that_was_not_skipped() {
       assertEquals(
           "5 March 2026: 1 working day after 4 March 2026 (counted as day 0)",
           count(workingDays(1), on("Wed 4 Mar 2026")).words());
@@ -91,13 +91,13 @@ class WorkingDaysTest {
 
     @Test
     void begin_after_easter_when_received_on_good_friday_and_name_both_holidays() {
-      Reckoning first = count(day(1), on("Fri 3 Apr 2026"));
+      DeadlineCalculation first = count(day(1), on("Fri 3 Apr 2026"));
 
       assertEquals(day("Tue 7 Apr 2026"), first.day());
       assertEquals(
           List.of(
-              new Skipped(day("Fri 3 Apr 2026"), "Good Friday"),
-              new Skipped(day("Mon 6 Apr 2026"), "Easter Monday")),
+              new SkippedDay(day("Fri 3 Apr 2026"), "Good Friday"),
+              new SkippedDay(day("Mon 6 Apr 2026"), "Easter Monday")),
           first.skipped());
     }
 
@@ -111,7 +111,7 @@ class WorkingDaysTest {
   @DisplayName("Are not the same as")
   class AreNotTheSameAs {
 
-    private final At aware = at("Fri 6 Mar 2026 16:00");
+    private final AtInstant aware = at("Fri 6 Mar 2026 16:00");
 
     @Test
     void one_day_or_twenty_four_hours_or_eight_office_hours() {
@@ -128,7 +128,7 @@ class WorkingDaysTest {
   class WithClosureDays {
 
     private final WorkingCalendar closed =
-        ENGLAND_AND_WALES.alsoClosed(
+        ENGLAND_AND_WALES.withClosures(
             "the partnership",
             4,
             Map.of(
@@ -137,8 +137,8 @@ class WorkingDaysTest {
                 day("Thu 25 Dec 2025"), "Offices closed"));
 
     @Test
-    void pass_over_them_and_name_them() {
-      Reckoning limit = workingDays(3).from(on("Wed 24 Dec 2025"), closed);
+    void skip_them_and_name_them() {
+      DeadlineCalculation limit = workingDays(3).from(on("Wed 24 Dec 2025"), closed);
 
       assertEquals(day("Fri 2 Jan 2026"), limit.day());
       assertEquals(
@@ -161,7 +161,7 @@ class WorkingDaysTest {
 
     @Test
     void are_provisional_and_say_why() {
-      Reckoning limit = count(workingDays(5), on("Wed 29 Dec 2027"));
+      DeadlineCalculation limit = count(workingDays(5), on("Wed 29 Dec 2027"));
 
       assertTrue(limit.provisional());
       assertEquals(
@@ -179,7 +179,7 @@ class WorkingDaysTest {
     }
 
     @Test
-    void are_still_reckoned_years_beyond_it() {
+    void are_still_calculated_years_beyond_it() {
       assertEquals(day("Tue 2 Jan 2035"), count(workingDays(1), on("Mon 1 Jan 2035")).day());
     }
   }

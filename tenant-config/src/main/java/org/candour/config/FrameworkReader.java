@@ -2,14 +2,14 @@ package org.candour.config;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.check.Checks;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
-import org.candour.config.defect.Defects;
-import org.candour.config.example.Examples;
-import org.candour.config.part.PartContext;
-import org.candour.config.tree.Section;
-import org.candour.config.tree.Tree;
+import org.candour.config.check.SemanticChecks;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.example.ExampleSuite;
+import org.candour.config.part.FrameworkParseContext;
+import org.candour.config.tree.YamlSection;
+import org.candour.config.tree.YamlTree;
 import org.candour.framework.Framework;
 
 /**
@@ -19,51 +19,55 @@ import org.candour.framework.Framework;
  */
 public final class FrameworkReader {
 
-  public ReadFramework read(byte[] yaml) {
-    return read(yaml, Posted.unknown());
+  public FrameworkReadResult read(byte[] yaml) {
+    return read(yaml, UploadContext.unknown());
   }
 
   /** Reads a document, checking it against the given partnership and date. */
-  public ReadFramework read(byte[] yaml, Posted posted) {
-    return read(yaml, posted, new Defects());
+  public FrameworkReadResult read(byte[] yaml, UploadContext posted) {
+    return read(yaml, posted, new ErrorCollector());
   }
 
-  ReadFramework read(byte[] yaml, Posted posted, Defects defects) {
-    return CleanText.of(yaml, defects)
-        .map(clean -> reading(clean.tree(), posted, defects))
-        .orElseGet(() -> none(defects));
+  FrameworkReadResult read(byte[] yaml, UploadContext posted, ErrorCollector defects) {
+    return NormalisedDocument.of(yaml, defects)
+        .map(clean -> readWithExamples(clean.tree(), posted, defects))
+        .orElseGet(() -> failure(defects));
   }
 
   /** Reads a document that is already parsed to a tree. */
-  public ReadFramework read(Tree tree) {
-    return reading(tree, Posted.unknown(), new Defects());
+  public FrameworkReadResult read(YamlTree tree) {
+    return readWithExamples(tree, UploadContext.unknown(), new ErrorCollector());
   }
 
   /** A framework checked for structure only, without semantic validation. */
-  public record Bare(Framework framework, List<Defect> defects) {}
+  public record UnvalidatedFramework(Framework framework, List<FrameworkError> defects) {}
 
   /** Reads a tree without semantic validation, as is needed for deliberately mutated frameworks. */
-  public Bare bare(Tree tree) {
-    Defects defects = new Defects();
-    FrameworkPart part = new FrameworkPart(new PartContext(tree.root(), defects), Posted.unknown());
-    return new Bare(Section.read(tree.root(), defects, part::framework), defects.all());
+  public UnvalidatedFramework readUnvalidated(YamlTree tree) {
+    ErrorCollector defects = new ErrorCollector();
+    FrameworkRootParser part =
+        new FrameworkRootParser(
+            new FrameworkParseContext(tree.root(), defects), UploadContext.unknown());
+    return new UnvalidatedFramework(
+        YamlSection.read(tree.root(), defects, part::framework), defects.all());
   }
 
   /** Reads a separate document of examples for a framework. */
-  public ReadFramework examples(Framework framework, byte[] yaml) {
-    Defects defects = new Defects();
-    Optional<Tree> tree = CleanText.of(yaml, defects).map(CleanText::tree);
-    Examples examples = tree.map(t -> examples(framework, t, defects)).orElse(Examples.none());
-    return defects.none() ? whole(framework, examples, defects) : none(defects);
+  public FrameworkReadResult examples(Framework framework, byte[] yaml) {
+    ErrorCollector defects = new ErrorCollector();
+    Optional<YamlTree> tree = NormalisedDocument.of(yaml, defects).map(NormalisedDocument::tree);
+    ExampleSuite examples =
+        tree.map(t -> examples(framework, t, defects)).orElse(ExampleSuite.none());
+    return defects.hasNoErrors() ? success(framework, examples, defects) : failure(defects);
   }
 
-  private static Examples examples(Framework framework, Tree tree, Defects defects) {
-    Section.read(
+  private static ExampleSuite examples(Framework framework, YamlTree tree, ErrorCollector defects) {
+    YamlSection.read(
         tree.root(),
         defects,
         root -> {
-          root.needed("examples");
-          root.maybe("partnership")
+          root.required("examples");
+          root.optionalText("partnership")
               .filter(id -> !id.text().equals(framework.partnership().value()))
               .ifPresent(
                   id ->
@@ -74,34 +78,41 @@ public final class FrameworkReader {
                           framework.partnership().value()));
           return root.text("partnership");
         });
-    return Examples.read(framework, tree.root(), defects);
+    return ExampleSuite.read(framework, tree.root(), defects);
   }
 
-  private static ReadFramework reading(Tree tree, Posted posted, Defects defects) {
+  private static FrameworkReadResult readWithExamples(
+      YamlTree tree, UploadContext posted, ErrorCollector defects) {
     Framework framework = read(tree, posted, defects);
-    Examples examples =
-        defects.none() ? Examples.read(framework, tree.root(), defects) : Examples.none();
-    return defects.none() ? whole(framework, examples, defects) : none(defects);
+    ExampleSuite examples =
+        defects.hasNoErrors()
+            ? ExampleSuite.read(framework, tree.root(), defects)
+            : ExampleSuite.none();
+    return defects.hasNoErrors() ? success(framework, examples, defects) : failure(defects);
   }
 
-  private static ReadFramework whole(Framework framework, Examples examples, Defects defects) {
-    return new ReadFramework(Optional.of(framework), examples, defects.all(), defects.warnings());
+  private static FrameworkReadResult success(
+      Framework framework, ExampleSuite examples, ErrorCollector defects) {
+    return new FrameworkReadResult(
+        Optional.of(framework), examples, defects.all(), defects.warnings());
   }
 
-  private static ReadFramework none(Defects defects) {
-    return new ReadFramework(Optional.empty(), Examples.none(), defects.all(), defects.warnings());
+  private static FrameworkReadResult failure(ErrorCollector defects) {
+    return new FrameworkReadResult(
+        Optional.empty(), ExampleSuite.none(), defects.all(), defects.warnings());
   }
 
-  private static Framework read(Tree tree, Posted posted, Defects defects) {
-    FrameworkPart part = new FrameworkPart(new PartContext(tree.root(), defects), posted);
-    Framework framework = Section.read(tree.root(), defects, part::framework);
-    if (defects.none()) {
-      Checks.all(framework).forEach(found -> add(found, tree, defects));
+  private static Framework read(YamlTree tree, UploadContext posted, ErrorCollector defects) {
+    FrameworkRootParser part =
+        new FrameworkRootParser(new FrameworkParseContext(tree.root(), defects), posted);
+    Framework framework = YamlSection.read(tree.root(), defects, part::framework);
+    if (defects.hasNoErrors()) {
+      SemanticChecks.all(framework).forEach(found -> add(found, tree, defects));
     }
     return framework;
   }
 
-  private static void add(Checks.Found found, Tree tree, Defects defects) {
+  private static void add(SemanticChecks.Violation found, YamlTree tree, ErrorCollector defects) {
     defects.add(
         tree.place(found.paths().toArray(String[]::new)),
         found.kind(),

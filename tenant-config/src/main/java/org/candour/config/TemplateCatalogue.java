@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.request.FirstVersion;
 import org.candour.casework.request.PolicyTemplate;
-import org.candour.config.defect.Defect;
+import org.candour.casework.request.TemplateParameters;
+import org.candour.config.defect.FrameworkError;
 import org.candour.framework.Framework;
 
 /**
@@ -25,45 +25,47 @@ public final class TemplateCatalogue {
   private TemplateCatalogue() {}
 
   /** A lazy holder. Templates are bundled and never change at run time. */
-  private static final class Shipped {
+  private static final class BundledTemplates {
     static final List<PolicyTemplate> ALL =
         text("templates.txt").lines().map(TemplateCatalogue::template).toList();
   }
 
   /** Returns all templates, smallest first. */
   public static List<PolicyTemplate> all() {
-    return Shipped.ALL;
+    return BundledTemplates.ALL;
   }
 
   private static PolicyTemplate template(String line) {
-    String[] its = line.split(": ", 3);
-    return new PolicyTemplate(its[0], its[1], its[2], read(text(its[0] + "/framework.yaml")));
+    String[] fields = line.split(": ", 3);
+    return new PolicyTemplate(
+        fields[0], fields[1], fields[2], read(text(fields[0] + "/framework.yaml")));
   }
 
   /** Returns a template's text, filled in as a partnership's first version. */
-  public static String begun(String template, FirstVersion its) {
-    return filled(text(template + "/framework.yaml"), its);
+  public static String firstVersionText(String template, TemplateParameters templateParameters) {
+    return filled(text(template + "/framework.yaml"), templateParameters);
   }
 
   /** Returns a template's examples, filled in for the partnership. */
-  public static String examples(String template, FirstVersion its) {
-    return filled(text(template + "/examples.yaml"), its);
+  public static String examples(String template, TemplateParameters templateParameters) {
+    return filled(text(template + "/examples.yaml"), templateParameters);
   }
 
   /** Replaces the partnership's details, preserving comments, order and all other text. */
-  private static String filled(String text, FirstVersion its) {
+  private static String filled(String text, TemplateParameters templateParameters) {
     String filled = text;
-    for (Map.Entry<String, String> one :
+    for (Map.Entry<String, String> replacement :
         Map.of(
-                "partnership", its.partnership().value(),
-                "name", quoted(its.name()),
-                "in force from", its.from().toString(),
-                "  bank holidays", its.region())
+                "partnership", templateParameters.partnership().value(),
+                "name", quoted(templateParameters.name()),
+                "in force from", templateParameters.from().toString(),
+                "  bank holidays", templateParameters.region())
             .entrySet()) {
       filled =
-          Pattern.compile("(?m)^" + one.getKey() + ": .*$")
+          Pattern.compile("(?m)^" + replacement.getKey() + ": .*$")
               .matcher(filled)
-              .replaceFirst(Matcher.quoteReplacement(one.getKey() + ": " + one.getValue()));
+              .replaceFirst(
+                  Matcher.quoteReplacement(replacement.getKey() + ": " + replacement.getValue()));
     }
     return filled;
   }
@@ -74,14 +76,14 @@ public final class TemplateCatalogue {
   }
 
   private static Framework read(String text) {
-    ReadFramework reading = new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
+    FrameworkReadResult reading = new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
     return reading
         .framework()
         .orElseThrow(
             () ->
                 new IllegalStateException(
                     reading.defects().stream()
-                        .map(Defect::words)
+                        .map(FrameworkError::describe)
                         .collect(Collectors.joining("\n"))));
   }
 

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
-import org.candour.config.plain.Markdown;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.candour.config.plain.PlainPolicy;
+import org.candour.config.plain.PolicyMarkdownRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -19,14 +19,14 @@ class AccessTest {
       "access: { rule: NS-G-01, answered by: [director], for at most: 2 weeks, declare first: {"
           + " no-conflict: { name: I have no conflict, rule: NS-G-01 } } }\n";
 
-  private static Small saying(String access) {
-    return new Small(Small.SOUND.replace("reviews:\n", access + "reviews:\n"));
+  private static SmallFramework withAccess(String access) {
+    return new SmallFramework(SmallFramework.SOUND.replace("reviews:\n", access + "reviews:\n"));
   }
 
-  private static void plays(String given, String then) {
-    Small whole =
-        new Small(
-            saying(SAID).text()
+  private static void assertExamplePasses(String given, String then) {
+    SmallFramework whole =
+        new SmallFramework(
+            withAccess(SAID).text()
                 + """
                 examples:
                   one:
@@ -37,8 +37,8 @@ class AccessTest {
                 """
                 + ("    given: [{ at: 2026-06-01, by: council, refer: appraisal }" + given + "]\n")
                 + ("    then: { " + then + " }\n"));
-    assertEquals(List.of(), whole.defects().stream().map(Defect::words).toList());
-    ReadFramework reading = whole.read();
+    assertEquals(List.of(), whole.errors().stream().map(FrameworkError::describe).toList());
+    FrameworkReadResult reading = whole.read();
     assertEquals(
         List.of(),
         reading
@@ -49,27 +49,29 @@ class AccessTest {
   }
 
   @Nested
-  class Played {
+  class In_an_example {
     @Test
-    void a_case_opens_on_grounds_and_on_request_for_a_time() {
-      plays("", "opens for: [manager, director], closed to: [nora]");
+    void access_is_given_for_a_reason_or_temporarily_on_request() {
+      assertExamplePasses("", "opens for: [manager, director], closed to: [nora]");
       String asked = ", { at: 2026-06-02, access: asked, person: nora }";
-      plays(asked, "closed to: [nora]");
+      assertExamplePasses(asked, "closed to: [nora]");
       String given =
           asked
               + ", { at: 2026-06-02, by: director, access: given, person: nora, until: 2026-06-10"
               + " }";
-      plays(given, "opens for: [nora], closed to: [paul]");
-      plays(given + ", { at: 2026-06-11, fulfil: {} }", "closed to: [nora]");
-      plays(given + ", { at: 2026-06-03, access: ended, person: nora }", "closed to: [nora]");
-      plays(asked + ", { at: 2026-06-02, access: refused, person: nora }", "closed to: [nora]");
+      assertExamplePasses(given, "opens for: [nora], closed to: [paul]");
+      assertExamplePasses(given + ", { at: 2026-06-11, fulfil: {} }", "closed to: [nora]");
+      assertExamplePasses(
+          given + ", { at: 2026-06-03, access: ended, person: nora }", "closed to: [nora]");
+      assertExamplePasses(
+          asked + ", { at: 2026-06-02, access: refused, person: nora }", "closed to: [nora]");
     }
 
     @Test
     void for_no_longer_than_is_set() {
-      Small whole =
-          new Small(
-              saying(SAID).text()
+      SmallFramework whole =
+          new SmallFramework(
+              withAccess(SAID).text()
                   + """
                   examples:
                     one:
@@ -84,7 +86,7 @@ class AccessTest {
                         - { when: { access: given, person: nora, until: 2026-06-16 } }
                         - { when: { access: given, person: nora, until: 2026-06-17 }, then: { refused: [NS-G-01] } }
                   """);
-      ReadFramework reading = whole.read();
+      FrameworkReadResult reading = whole.read();
       reading
           .examples()
           .run(reading.framework().orElseThrow(), BankHolidays.of("england-and-wales"))
@@ -93,30 +95,32 @@ class AccessTest {
 
     @Test
     void never_with_a_conflict_of_interest_and_shows_nothing_before_declaring() {
-      plays(
+      assertExamplePasses(
           ", { at: 2026-06-02, access: conflict, person: director }",
           "opens for: [manager], closed to: [director]");
-      plays(
+      assertExamplePasses(
           ", { at: 2026-06-02, access: conflict, person: director }, { access: conflict ended,"
               + " person: director }",
           "opens for: [director]");
-      plays("", "to declare: { director: [no-conflict], manager: none }");
-      plays(
+      assertExamplePasses("", "to declare: { director: [no-conflict], manager: none }");
+      assertExamplePasses(
           ", { at: 2026-06-02, access: declared, person: director, declarations: [no-conflict] }",
           "to declare: { director: none }");
     }
   }
 
   @Test
-  void is_said_in_plain_words() {
-    String words = Markdown.of(PlainPolicy.of(saying(SAID).read().framework().orElseThrow()));
+  void are_described_in_plain_english() {
+    String words =
+        PolicyMarkdownRenderer.of(
+            PlainPolicy.of(withAccess(SAID).read().framework().orElseThrow()));
     assertTrue(words.contains("They are answered by the business unit or the Director."), words);
     assertTrue(words.contains("A case is opened on request for 2 weeks at most."), words);
     assertTrue(words.contains("Whoever takes part declares first: “I have no conflict”."), words);
   }
 
   @Test
-  void is_checked() {
+  void are_validated() {
     assertEquals(Kind.DANGLING, kind(SAID.replace("[director]", "[directr]")));
     assertEquals(Kind.MISSING, kind(SAID.replace("{ rule: NS-G-01, answered", "{ answered")));
     assertEquals(Kind.UNKNOWN_KEY, kind(SAID.replace("for at most", "for at least")));
@@ -124,8 +128,9 @@ class AccessTest {
   }
 
   private static Kind kind(String access) {
-    List<Defect> all = saying(access).defects();
-    assertEquals(1, all.size(), () -> all.stream().map(Defect::words).toList().toString());
+    List<FrameworkError> all = withAccess(access).errors();
+    assertEquals(
+        1, all.size(), () -> all.stream().map(FrameworkError::describe).toList().toString());
     return all.get(0).kind();
   }
 }

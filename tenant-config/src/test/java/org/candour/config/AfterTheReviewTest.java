@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.Defect;
-import org.candour.config.example.Result;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.example.ExampleResult;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @DisplayName("Post-review work can be expressed as policy")
 class AfterTheReviewTest {
-  private static ReadFramework read() {
+  private static FrameworkReadResult read() {
     try (InputStream in = AfterTheReviewTest.class.getResourceAsStream("/after-the-review.yaml")) {
       return new FrameworkReader().read(Objects.requireNonNull(in).readAllBytes());
     } catch (IOException e) {
@@ -32,12 +32,12 @@ class AfterTheReviewTest {
   }
 
   @Test
-  void and_has_no_defect() {
-    assertEquals(List.of(), read().defects().stream().map(Defect::words).toList());
+  void and_has_no_validation_errors() {
+    assertEquals(List.of(), read().defects().stream().map(FrameworkError::describe).toList());
   }
 
-  static Stream<Result> examples() {
-    ReadFramework read = read();
+  static Stream<ExampleResult> examples() {
+    FrameworkReadResult read = read();
     return read.framework().stream()
         .flatMap(
             framework ->
@@ -46,7 +46,7 @@ class AfterTheReviewTest {
 
   @ParameterizedTest
   @MethodSource("examples")
-  void and_comes_out_as_its_examples_say(Result result) {
-    assertTrue(result.holds(), result::words);
+  void and_its_examples_pass(ExampleResult result) {
+    assertTrue(result.passed(), result::summary);
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.LocalDate;
 import java.util.List;
 import org.candour.body.AgendaItem;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.candour.engine.Engine;
 import org.candour.framework.Framework;
 import org.junit.jupiter.api.DisplayName;
@@ -24,13 +24,14 @@ class AgendaTest {
             reviews: { name: Homicide reviews, rule: NS-A-01, public: no, because: They are about named people. }
       """;
 
-  private static Small panel(String more) {
-    return Small.with("    decides by: not set\n", "    decides by: not set\n" + more.indent(-2));
+  private static SmallFramework panel(String more) {
+    return SmallFramework.with(
+        "    decides by: not set\n", "    decides by: not set\n" + more.indent(-2));
   }
 
   private static Framework framework() {
-    Small small = panel(CYCLE.indent(2));
-    assertEquals(List.of(), small.defects().stream().map(Defect::words).toList());
+    SmallFramework small = panel(CYCLE.indent(2));
+    assertEquals(List.of(), small.errors().stream().map(FrameworkError::describe).toList());
     return small.read().framework().orElseThrow();
   }
 
@@ -59,7 +60,7 @@ class AgendaTest {
     }
 
     @Test
-    void shows_the_public_only_what_is_said_to_be_public() {
+    void shows_the_public_only_items_declared_public() {
       Framework framework = framework();
       assertEquals(
           List.of("Progress"),
@@ -75,7 +76,8 @@ class AgendaTest {
 
     @Test
     void is_empty_where_the_framework_says_nothing() {
-      Framework silent = Small.with("Northshire", "Northshire").read().framework().orElseThrow();
+      Framework silent =
+          SmallFramework.with("Northshire", "Northshire").read().framework().orElseThrow();
       assertEquals(List.of(), Engine.agenda(silent, "case-panel", LocalDate.parse("2026-11-10")));
       assertEquals(List.of(), Engine.agenda(silent, "nobody", LocalDate.parse("2026-11-10")));
     }
@@ -83,7 +85,7 @@ class AgendaTest {
     @Test
     void can_be_expected_by_an_example() {
       panel(CYCLE.indent(2))
-          .plays(
+          .assertExamplePasses(
               "facts: { harmed: yes }",
               "when: { at: 2026-11-10, facts: { harmed: yes } }",
               "then: { agenda: { case-panel: [training, progress public, reviews exempt] } }");
@@ -91,28 +93,28 @@ class AgendaTest {
   }
 
   @Nested
-  class Is_a_defect {
+  class Is_invalid {
     @Test
     void when_an_item_is_kept_from_the_public_without_a_reason() {
-      List<Defect> all =
-          panel("      agenda: { a: { name: A, rule: NS-A-01, public: no } }\n").defects();
-      assertEquals(List.of(Kind.MISSING), all.stream().map(Defect::kind).toList());
+      List<FrameworkError> all =
+          panel("      agenda: { a: { name: A, rule: NS-A-01, public: no } }\n").errors();
+      assertEquals(List.of(Kind.MISSING), all.stream().map(FrameworkError::kind).toList());
     }
 
     @Test
     void but_only_a_warning_when_it_is_for_a_month_in_which_the_body_does_not_meet() {
-      Small small =
+      SmallFramework small =
           panel(
               """
                     meetings: { rule: NS-A-01, in: [March, July] }
                     agenda: { a: { name: A, rule: NS-A-01, in: [May] } }
               """);
-      assertEquals(List.of(), small.defects());
+      assertEquals(List.of(), small.errors());
       assertEquals(
           List.of("“A” is only for May, and “Case Panel” meets in other months."),
           small.read().warnings().stream()
               .filter(d -> d.kind() == Kind.NEVER_TABLED)
-              .map(Defect::says)
+              .map(FrameworkError::message)
               .toList());
     }
   }

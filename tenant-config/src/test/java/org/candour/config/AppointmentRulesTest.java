@@ -16,12 +16,12 @@ import org.candour.body.appointment.Holding;
 import org.candour.body.appointment.HoldsPost;
 import org.candour.body.appointment.HoldsSeat;
 import org.candour.body.appointment.WorksFor;
-import org.candour.config.plain.Markdown;
 import org.candour.config.plain.PlainPolicy;
+import org.candour.config.plain.PolicyMarkdownRenderer;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Value;
 import org.candour.engine.Engine;
-import org.candour.engine.people.AppointmentRuling;
+import org.candour.engine.people.AppointmentValidationResult;
 import org.candour.engine.people.Nomination;
 import org.candour.engine.people.Vacancy;
 import org.candour.framework.Framework;
@@ -36,7 +36,7 @@ class AppointmentRulesTest {
   private static final LocalDate DAY = LocalDate.of(2026, 6, 1);
   private static final HoldsSeat ICB = new HoldsSeat("forum", "icb");
   private static final Facts CLEAR = declared("chairs-scrutiny", false);
-  private final Framework framework = Forum.framework();
+  private final Framework framework = ForumFrameworkFixture.framework();
   private final List<Appointment> held = new ArrayList<>();
 
   private static Facts declared(String fact, boolean yes) {
@@ -47,8 +47,8 @@ class AppointmentRulesTest {
     return new Appointment(new PersonId(person), agency, holding, DAY, Optional.empty());
   }
 
-  private AppointmentRuling appoint(Appointment proposed, Facts declared) {
-    return Engine.appoint(
+  private AppointmentValidationResult appoint(Appointment proposed, Facts declared) {
+    return Engine.validateAppointment(
         new Nomination(framework, new Appointments(held), proposed, declared, Optional.empty()));
   }
 
@@ -56,7 +56,7 @@ class AppointmentRulesTest {
     return appoint(proposed, declared).refused().stream().map(Reason::says).toList();
   }
 
-  private static String rule(AppointmentRuling ruling) {
+  private static String rule(AppointmentValidationResult ruling) {
     return ruling.refused().get(0).rule().orElseThrow().id().value();
   }
 
@@ -66,14 +66,14 @@ class AppointmentRulesTest {
     @Test
     void so_a_second_member_is_seated() {
       held.add(of("ann", "health", ICB));
-      assertTrue(appoint(of("bob", "health", ICB), CLEAR).admitted());
+      assertTrue(appoint(of("bob", "health", ICB), CLEAR).isAccepted());
     }
 
     @Test
     void and_a_third_is_refused_by_the_rule_of_the_seat() {
       held.add(of("ann", "health", ICB));
       held.add(of("bob", "health", ICB));
-      AppointmentRuling ruling = appoint(of("cat", "health", ICB), CLEAR);
+      AppointmentValidationResult ruling = appoint(of("cat", "health", ICB), CLEAR);
       assertEquals(
           List.of(
               "The seat “Integrated care board” of Forum is full: it has 2 places, and all are"
@@ -92,11 +92,11 @@ class AppointmentRulesTest {
               ICB,
               DAY.minusYears(1),
               Optional.of(DAY.minusDays(1))));
-      assertTrue(appoint(of("cat", "health", ICB), CLEAR).admitted());
+      assertTrue(appoint(of("cat", "health", ICB), CLEAR).isAccepted());
     }
 
     @Test
-    void and_not_while_somebody_who_is_already_named_begins_later() {
+    void nor_if_an_existing_appointment_begins_later() {
       held.add(of("ann", "health", ICB));
       held.add(
           new Appointment(new PersonId("bob"), "health", ICB, DAY.plusMonths(2), Optional.empty()));
@@ -109,7 +109,7 @@ class AppointmentRulesTest {
   class Excluded {
     @Test
     void so_they_are_refused_by_that_rule() {
-      AppointmentRuling ruling =
+      AppointmentValidationResult ruling =
           appoint(of("ann", "health", ICB), declared("chairs-scrutiny", true));
       assertEquals(
           List.of(
@@ -120,8 +120,8 @@ class AppointmentRulesTest {
     }
 
     @Test
-    void and_nobody_is_seated_before_it_is_answered() {
-      AppointmentRuling ruling = appoint(of("ann", "health", ICB), Facts.none());
+    void and_no_appointment_is_made_before_the_question_is_answered() {
+      AppointmentValidationResult ruling = appoint(of("ann", "health", ICB), Facts.none());
       assertEquals(
           List.of("“Chairs a scrutiny committee” must be answered first."),
           ruling.refused().stream().map(Reason::says).toList());
@@ -132,27 +132,27 @@ class AppointmentRulesTest {
     void nor_by_way_of_a_post_that_carries_a_seat() {
       Appointment leader = of("ann", "council", new HoldsPost("leader"));
       assertEquals("SS-A-25", rule(appoint(leader, declared("chairs-scrutiny", true))));
-      assertTrue(appoint(leader, CLEAR).admitted());
+      assertTrue(appoint(leader, CLEAR).isAccepted());
     }
 
     @Test
-    void but_where_that_rule_only_warns_they_are_and_it_is_marked() {
+    void but_are_appointed_with_a_flag_if_that_rule_only_warns() {
       Framework warns =
-          Forum.with(
+          ForumFrameworkFixture.with(
                   "forum.\n      cites: Scheme, Seats\n      level: refuse",
                   "forum.\n      cites: Scheme, Seats\n      level: warn")
               .read()
               .framework()
               .orElseThrow();
-      AppointmentRuling ruling =
-          Engine.appoint(
+      AppointmentValidationResult ruling =
+          Engine.validateAppointment(
               new Nomination(
                   warns,
                   new Appointments(held),
                   of("ann", "health", ICB),
                   declared("chairs-scrutiny", true),
                   Optional.empty()));
-      assertTrue(ruling.admitted());
+      assertTrue(ruling.isAccepted());
       assertEquals(Optional.of("SS-A-25"), ruling.marks().get(0).rule());
     }
   }
@@ -161,7 +161,7 @@ class AppointmentRulesTest {
   @DisplayName("A seat asks something of its deputies alone (MK-A-27)")
   class Of_deputies_alone {
     private final Framework asks =
-        Forum.with(
+        ForumFrameworkFixture.with(
                 "agency: charity, deputy: yes, places: 2",
                 "agency: charity, deputy: yes, places: 2, not if: { deputies only: yes, rule:"
                     + " SS-A-06, fact: conflict }")
@@ -169,26 +169,26 @@ class AppointmentRulesTest {
             .framework()
             .orElseThrow();
 
-    private AppointmentRuling appoint(Holding holding, boolean conflict) {
+    private AppointmentValidationResult appoint(Holding holding, boolean conflict) {
       Facts declared =
           new Facts(
               Map.of(
                   "chairs-scrutiny", new Value.YesNo(false),
                   "conflict", new Value.YesNo(conflict)));
       Appointment proposed = of("dee", "charity", holding);
-      return Engine.appoint(
+      return Engine.validateAppointment(
           new Nomination(asks, new Appointments(held), proposed, declared, Optional.empty()));
     }
 
     @Test
-    void so_a_deputy_of_whom_it_is_so_is_refused() {
+    void so_a_deputy_who_fails_the_requirement_is_refused() {
       assertEquals("SS-A-06", rule(appoint(new Deputises("forum", "aid"), true)));
-      assertTrue(appoint(new Deputises("forum", "aid"), false).admitted());
+      assertTrue(appoint(new Deputises("forum", "aid"), false).isAccepted());
     }
 
     @Test
     void and_a_member_is_not() {
-      assertTrue(appoint(new HoldsSeat("forum", "aid"), true).admitted());
+      assertTrue(appoint(new HoldsSeat("forum", "aid"), true).isAccepted());
     }
   }
 
@@ -198,9 +198,9 @@ class AppointmentRulesTest {
     private final Appointment reviewer = of("rae", "charity", new HoldsPost("reviewer"));
 
     @Test
-    void so_somebody_who_works_for_one_is_refused() {
+    void so_a_person_who_works_for_one_is_refused() {
       held.add(of("rae", "health", new WorksFor("health")));
-      AppointmentRuling ruling = appoint(reviewer, declared("conflict", false));
+      AppointmentValidationResult ruling = appoint(reviewer, declared("conflict", false));
       assertEquals(
           List.of(
               "This person may not hold the post of Independent Reviewer: they hold something for"
@@ -222,7 +222,7 @@ class AppointmentRulesTest {
       assertEquals(
           List.of("“Has a conflict of interest” must be answered first."),
           refused(reviewer, Facts.none()));
-      assertTrue(appoint(reviewer, declared("conflict", false)).admitted());
+      assertTrue(appoint(reviewer, declared("conflict", false)).isAccepted());
     }
   }
 
@@ -238,7 +238,7 @@ class AppointmentRulesTest {
                   + " Public Health, which this person does not hold on the first day."),
           refused(lee, CLEAR));
       held.add(of("lee", "council", new HoldsPost("public-health")));
-      assertTrue(appoint(lee, CLEAR).admitted());
+      assertTrue(appoint(lee, CLEAR).isAccepted());
     }
 
     @Test
@@ -252,7 +252,7 @@ class AppointmentRulesTest {
     void takes_a_deputy_only_where_it_allows_one() {
       Appointment allowed = of("dee", "charity", new Deputises("forum", "aid"));
       Appointment not = of("dee", "council", new Deputises("forum", "ward"));
-      assertTrue(appoint(allowed, CLEAR).admitted());
+      assertTrue(appoint(allowed, CLEAR).isAccepted());
       assertEquals(
           List.of("The seat “Ward councillors” of Forum may not be taken by a deputy."),
           refused(not, CLEAR));
@@ -271,7 +271,7 @@ class AppointmentRulesTest {
   @DisplayName("The appointing authority is set on a post or seat, or else on the body")
   class Appointed_by {
     private final Framework says =
-        Forum.with(
+        ForumFrameworkFixture.with(
                 "agency: charity, deputy: yes, places: 2",
                 "agency: charity, deputy: yes, places: 2, appointed by: leader")
             .read()
@@ -279,7 +279,7 @@ class AppointmentRulesTest {
             .orElseThrow();
 
     @Test
-    void and_where_nothing_says_it_the_business_unit_does() {
+    void the_business_unit_by_default() {
       assertEquals(Set.of("leader"), says.appointers(new HoldsSeat("forum", "aid")));
       assertEquals(Set.of("leader"), says.appointers(new Deputises("forum", "aid")));
       assertEquals(Set.of(), says.appointers(ICB));
@@ -289,9 +289,10 @@ class AppointmentRulesTest {
     }
 
     @Test
-    void as_a_body_says_it_of_every_seat_that_does_not() {
+    void the_authority_of_the_body_for_seats_that_set_none() {
       Framework body =
-          Forum.with("name: Forum\n", "name: Forum\n    appointed by: [leader, manager]\n")
+          ForumFrameworkFixture.with(
+                  "name: Forum\n", "name: Forum\n    appointed by: [leader, manager]\n")
               .read()
               .framework()
               .orElseThrow();
@@ -301,7 +302,7 @@ class AppointmentRulesTest {
     @Test
     void in_plain_words() {
       assertTrue(
-          Markdown.of(PlainPolicy.of(says))
+          PolicyMarkdownRenderer.of(PlainPolicy.of(says))
               .contains(
                   "Whoever is appointed to the seat “Voluntary sector” is appointed by the holder"
                       + " of the post of Leader of the Council."));
@@ -309,7 +310,7 @@ class AppointmentRulesTest {
   }
 
   @Test
-  void every_slip_is_named_at_once() {
+  void every_error_is_reported_at_once() {
     Appointment proposed =
         new Appointment(
             new PersonId("ann"),
@@ -333,7 +334,7 @@ class AppointmentRulesTest {
   }
 
   @Test
-  void nobody_holds_the_same_twice_in_one_time() {
+  void overlapping_identical_appointments_are_refused() {
     held.add(of("ann", "health", ICB));
     assertEquals(
         List.of("This person already holds it in that time."),
@@ -349,7 +350,7 @@ class AppointmentRulesTest {
     }
 
     @Test
-    void is_said_for_each_body_by_post_by_place_and_by_deputy() {
+    void is_listed_for_each_body_by_post_place_and_deputy() {
       held.add(of("lee", "council", new HoldsPost("leader")));
       held.add(of("ann", "health", ICB));
       held.add(of("wes", "council", new HoldsSeat("forum", "ward")));
@@ -366,7 +367,7 @@ class AppointmentRulesTest {
     }
 
     @Test
-    void rests_on_the_rule_of_the_seat_or_of_its_body() {
+    void cites_the_rule_of_the_seat_or_of_its_body() {
       List<Vacancy> all = Engine.vacancies(framework, new Appointments(held), DAY);
       assertEquals("SS-A-05", all.get(0).rule().orElseThrow().id().value());
       assertEquals(

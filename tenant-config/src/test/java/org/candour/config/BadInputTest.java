@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
-import org.candour.config.defect.Defects;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,14 +32,14 @@ class BadInputTest {
   }
 
   @Test
-  void a_bomb_of_aliases_is_refused_at_the_first() {
+  void an_alias_bomb_is_refused_at_the_first_alias() {
     StringBuilder bomb = new StringBuilder("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
     for (int i = 1; i < 30; i++) {
-      String one = "*a" + (i - 1);
+      String alias = "*a" + (i - 1);
       bomb.append("a").append(i).append(": &a").append(i).append(" [");
-      bomb.append(String.join(", ", java.util.Collections.nCopies(10, one))).append("]\n");
+      bomb.append(String.join(", ", java.util.Collections.nCopies(10, alias))).append("]\n");
     }
-    Defect defect = only(bomb.toString());
+    FrameworkError defect = only(bomb.toString());
     assertEquals(Kind.ALIAS, defect.kind());
     assertEquals(2, defect.place().line());
   }
@@ -66,7 +66,7 @@ class BadInputTest {
 
   @Test
   void an_empty_document_says_how_to_begin() {
-    assertEquals("Begin with “partnership”, “name” and “version”.", only("").mend());
+    assertEquals("Begin with “partnership”, “name” and “version”.", only("").suggestedFix());
     assertEquals(Kind.EMPTY, only("# only a comment\n").kind());
   }
 
@@ -78,7 +78,7 @@ class BadInputTest {
 
   @Test
   void a_second_document_is_refused_where_it_begins() {
-    Defect defect = only(Small.SOUND + "---\nname: Another\n");
+    FrameworkError defect = only(SmallFramework.SOUND + "---\nname: Another\n");
     assertEquals(Kind.SEVERAL_DOCUMENTS, defect.kind());
   }
 
@@ -96,9 +96,9 @@ class BadInputTest {
 
   @Test
   void bad_syntax_has_a_line_and_a_column() {
-    Defect defect = only("name: Northshire\nversion: [1, 2\ncalendar: x\n");
+    FrameworkError defect = only("name: Northshire\nversion: [1, 2\ncalendar: x\n");
     assertEquals(Kind.NOT_YAML, defect.kind());
-    assertTrue(defect.place().line() > 1, defect.words());
+    assertTrue(defect.place().line() > 1, defect.describe());
   }
 
   @Test
@@ -112,19 +112,19 @@ class BadInputTest {
   }
 
   @Test
-  void hundreds_of_defects_are_not_all_listed() {
-    StringBuilder many = new StringBuilder(Small.SOUND);
+  void hundreds_of_errors_are_not_all_listed() {
+    StringBuilder many = new StringBuilder(SmallFramework.SOUND);
     for (int i = 0; i < 400; i++) {
       many.append("unknown-key-number-").append(i).append(": x\n");
     }
-    List<Defect> defects = read(many.toString()).defects();
-    assertEquals(Defects.MOST + 1, defects.size());
-    assertEquals(Kind.AND_MORE, defects.get(Defects.MOST).kind());
+    List<FrameworkError> defects = read(many.toString()).defects();
+    assertEquals(ErrorCollector.MOST + 1, defects.size());
+    assertEquals(Kind.AND_MORE, defects.get(ErrorCollector.MOST).kind());
   }
 
   @Test
-  void a_megabyte_of_references_that_lead_nowhere_is_answered_in_time() {
-    StringBuilder many = new StringBuilder(Small.SOUND);
+  void a_megabyte_of_dangling_references_is_handled_in_time() {
+    StringBuilder many = new StringBuilder(SmallFramework.SOUND);
     String references = "nobody-of-this-name-is-here, ".repeat(400);
     for (int i = 0; many.length() < 1_000_000; i++) {
       many.append("      step-")
@@ -132,24 +132,24 @@ class BadInputTest {
           .append(": { duty: D, who: manager, rule: NS-G-01, tells: [");
       many.append(references).append("] }\n");
     }
-    assertEquals(Defects.MOST + 1, read(many.toString()).defects().size());
+    assertEquals(ErrorCollector.MOST + 1, read(many.toString()).defects().size());
   }
 
   @Test
   void a_long_chain_of_steps_is_answered_in_time() {
-    StringBuilder many = new StringBuilder(Small.SOUND);
+    StringBuilder many = new StringBuilder(SmallFramework.SOUND);
     for (int i = 0; i < 490; i++) {
       many.append("      step-")
           .append(i)
           .append(": { duty: D, who: manager, rule: NS-G-01, after: [");
       many.append(i == 0 ? "notify" : "step-" + (i - 1)).append("] }\n");
     }
-    assertSoon(many.toString().getBytes(StandardCharsets.UTF_8));
+    assertWithinBudget(many.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   @Test
   void steps_that_wait_for_many_others_are_answered_in_time() {
-    StringBuilder many = new StringBuilder(Small.SOUND);
+    StringBuilder many = new StringBuilder(SmallFramework.SOUND);
     for (int i = 0; i < 490; i++) {
       String after = i < 2 ? "notify, meet" : "step-" + (i - 1) + ", step-" + (i - 2);
       many.append("      step-")
@@ -158,13 +158,13 @@ class BadInputTest {
           .append(after)
           .append("] }\n");
     }
-    assertSoon(many.toString().getBytes(StandardCharsets.UTF_8));
+    assertWithinBudget(many.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   @Test
-  void every_beginning_of_a_shipped_framework_gets_an_answer() {
-    for (var partnership : Catalogue.partnerships()) {
-      byte[] whole = Catalogue.text(partnership);
+  void every_prefix_of_a_bundled_framework_is_handled() {
+    for (var partnership : BundledFrameworks.partnerships()) {
+      byte[] whole = BundledFrameworks.text(partnership);
       for (int length = 0; length < whole.length; length += 997) {
         assertAnswered(Arrays.copyOf(whole, length));
       }
@@ -172,9 +172,9 @@ class BadInputTest {
   }
 
   @Test
-  void a_framework_with_any_byte_changed_gets_an_answer() {
+  void a_framework_with_any_byte_changed_is_handled() {
     Random random = new Random(20260401);
-    byte[] sound = Small.SOUND.getBytes(StandardCharsets.UTF_8);
+    byte[] sound = SmallFramework.SOUND.getBytes(StandardCharsets.UTF_8);
     byte[] signs = ":{}[],#&*!|>'\"%@`-? \n\t0aZ\u0000".getBytes(StandardCharsets.UTF_8);
     for (int i = 0; i < 3_000; i++) {
       byte[] spoilt = sound.clone();
@@ -186,34 +186,37 @@ class BadInputTest {
   }
 
   private static void assertAnswered(byte[] yaml) {
-    ReadFramework reading = new FrameworkReader().read(yaml);
+    FrameworkReadResult reading = new FrameworkReader().read(yaml);
     assertEquals(reading.framework().isEmpty(), !reading.defects().isEmpty());
-    reading.defects().forEach(d -> assertFalse(d.words().contains("Exception"), d.words()));
+    reading.defects().forEach(d -> assertFalse(d.describe().contains("Exception"), d.describe()));
   }
 
-  private static Defect only(String yaml) {
+  private static FrameworkError only(String yaml) {
     return only(yaml.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static Defect only(byte[] yaml) {
-    List<Defect> defects = assertSoon(yaml).defects();
-    assertEquals(1, defects.size(), () -> defects.stream().map(Defect::words).toList().toString());
+  private static FrameworkError only(byte[] yaml) {
+    List<FrameworkError> defects = assertWithinBudget(yaml).defects();
+    assertEquals(
+        1,
+        defects.size(),
+        () -> defects.stream().map(FrameworkError::describe).toList().toString());
     return defects.get(0);
   }
 
-  private static ReadFramework read(String yaml) {
-    return assertSoon(yaml.getBytes(StandardCharsets.UTF_8));
+  private static FrameworkReadResult read(String yaml) {
+    return assertWithinBudget(yaml.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Reads the input within two seconds of work and the memory available to a small service. */
-  private static ReadFramework assertSoon(byte[] yaml) {
+  private static FrameworkReadResult assertWithinBudget(byte[] yaml) {
     return assertTimeoutPreemptively(Duration.ofSeconds(20), () -> measured(yaml));
   }
 
-  private static ReadFramework measured(byte[] yaml) {
+  private static FrameworkReadResult measured(byte[] yaml) {
     long began = THREADS.getCurrentThreadCpuTime();
     long room = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
-    ReadFramework reading = new FrameworkReader().read(yaml);
+    FrameworkReadResult reading = new FrameworkReader().read(yaml);
     long millis = (THREADS.getCurrentThreadCpuTime() - began) / 1_000_000;
     long taken = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId()) - room;
     assertTrue(millis < MOST_MILLIS, () -> yaml.length + " bytes took " + millis + " ms");

@@ -3,10 +3,10 @@ package org.candour.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
-import org.candour.config.plain.Chapter;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.candour.config.plain.PlainPolicy;
+import org.candour.config.plain.PolicyChapter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -20,13 +20,14 @@ class CaseDutiesTest {
       "heard: { duty: Family heard, who: director, after: [told], when: { fact: harmed }, rule:"
           + " NS-A-01, within: 5 days, of: told }";
 
-  private static Small owing(String... duties) {
-    return Small.with(
+  private static SmallFramework withCaseDuties(String... duties) {
+    return SmallFramework.with(
         "reviews:\n", "case duties:\n  " + String.join("\n  ", duties) + "\nreviews:\n");
   }
 
-  private static void comes(Small small, String given, String when, String then) {
-    small.plays(
+  private static void assertExamplePasses(
+      SmallFramework small, String given, String when, String then) {
+    small.assertExamplePasses(
         "given: [{ at: 2026-06-01 09:00, refer: appraisal }" + given + "]",
         "when: " + when,
         "then: " + then);
@@ -36,19 +37,22 @@ class CaseDutiesTest {
   class Says {
     @Test
     void by_when_and_in_which_order() {
-      comes(
-          owing(TOLD, HEARD),
+      assertExamplePasses(
+          withCaseDuties(TOLD, HEARD),
           "",
           "{ at: 2026-06-02 10:00, do: told }",
           "{ due: { NS-A-01: \"2026-06-03, 2026-06-07\" }, steps: { told: met, heard: open } }");
-      comes(
-          owing(TOLD, HEARD), "", "{ at: 2026-06-02 10:00, do: heard }", "{ refused: [NS-A-01] }");
+      assertExamplePasses(
+          withCaseDuties(TOLD, HEARD),
+          "",
+          "{ at: 2026-06-02 10:00, do: heard }",
+          "{ refused: [NS-A-01] }");
     }
 
     @Test
     void in_which_cases() {
-      comes(
-          owing(TOLD, HEARD),
+      assertExamplePasses(
+          withCaseDuties(TOLD, HEARD),
           ", { facts: { harmed: no } }",
           "{ at: 2026-06-02 10:00, do: told }",
           "{ steps: { heard: not asked } }");
@@ -56,11 +60,11 @@ class CaseDutiesTest {
 
     @Test
     void how_a_date_may_be_moved() {
-      Small moved =
-          owing(
+      SmallFramework moved =
+          withCaseDuties(
               TOLD.replace(
                   ", of: referral", ", of: referral, extension: { by: director, rule: NS-A-01 }"));
-      comes(
+      assertExamplePasses(
           moved,
           "",
           "{ at: 2026-06-02 10:00, extend: told, limit: NS-A-01, until: 2026-06-10 }",
@@ -69,8 +73,8 @@ class CaseDutiesTest {
 
     @Test
     void that_it_waits_for_the_next_meeting_on_any_review_of_the_case() {
-      comes(
-          owing(
+      assertExamplePasses(
+          withCaseDuties(
               "told: { duty: Family told, who: manager, rule: NS-A-01, by: next meeting of"
                   + " case-panel }"),
           ", { plan: meet, for: 2026-06-12 }",
@@ -80,8 +84,8 @@ class CaseDutiesTest {
 
     @Test
     void so_that_people_can_read_it() {
-      Chapter chapter =
-          PlainPolicy.of(owing(TOLD).read().framework().orElseThrow()).chapters().stream()
+      PolicyChapter chapter =
+          PlainPolicy.of(withCaseDuties(TOLD).read().framework().orElseThrow()).chapters().stream()
               .filter(c -> c.id().equals("case"))
               .findFirst()
               .orElseThrow();
@@ -91,14 +95,14 @@ class CaseDutiesTest {
   }
 
   @Nested
-  class Is_a_defect {
-    private Kind defect(Small small) {
-      return small.onlyDefect();
+  class Is_invalid {
+    private Kind errorKind(SmallFramework small) {
+      return small.onlyErrorKind();
     }
 
     @Test
     void when_a_step_of_a_review_has_the_same_id() {
-      Defect both = owing(TOLD.replace("told:", "notify:")).defects().get(0);
+      FrameworkError both = withCaseDuties(TOLD.replace("told:", "notify:")).errors().get(0);
       assertEquals(Kind.NAME_TWICE, both.kind());
       assertEquals("case duties.notify", both.place().path());
     }
@@ -106,32 +110,37 @@ class CaseDutiesTest {
     @Test
     void when_it_decides_something() {
       assertTrue(
-          owing("told: { decision: Whether, who: manager, rule: NS-A-01, duty: Told }")
-              .defects()
+          withCaseDuties("told: { decision: Whether, who: manager, rule: NS-A-01, duty: Told }")
+              .errors()
               .stream()
               .allMatch(d -> d.kind() == Kind.UNKNOWN_KEY));
     }
 
     @Test
     void when_it_comes_after_a_step_of_a_review() {
-      assertEquals(Kind.DANGLING, defect(owing(HEARD.replace("[told]", "[notify]"), TOLD)));
+      assertEquals(
+          Kind.DANGLING, errorKind(withCaseDuties(HEARD.replace("[told]", "[notify]"), TOLD)));
     }
 
     @Test
-    void when_nobody_can_owe_it() {
+    void when_it_can_have_no_owner() {
       assertEquals(
           Kind.NOBODY_OWNS,
-          defect(owing("told: { duty: Told, who: each involved agency, rule: NS-A-01 }")));
-      assertEquals(Kind.OWNER_NOT_SAID, defect(owing("told: { duty: Told, rule: NS-A-01 }")));
+          errorKind(
+              withCaseDuties("told: { duty: Told, who: each involved agency, rule: NS-A-01 }")));
+      assertEquals(
+          Kind.OWNER_NOT_SAID, errorKind(withCaseDuties("told: { duty: Told, rule: NS-A-01 }")));
     }
 
     @Test
     void when_it_can_never_begin_or_is_for_no_case() {
-      assertEquals(Kind.UNREACHABLE, defect(owing(TOLD.replace("rule:", "after: [told], rule:"))));
       assertEquals(
           Kind.UNREACHABLE,
-          defect(
-              owing(
+          errorKind(withCaseDuties(TOLD.replace("rule:", "after: [told], rule:"))));
+      assertEquals(
+          Kind.UNREACHABLE,
+          errorKind(
+              withCaseDuties(
                   TOLD.replace(
                       "rule:",
                       "when: { all of: [{ fact: harmed }, { none of: [{ fact: harmed }] }] },"

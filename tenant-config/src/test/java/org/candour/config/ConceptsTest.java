@@ -42,13 +42,13 @@ class ConceptsTest {
 
   @Test
   void is_carried_by_keys_that_the_published_schema_describes() throws IOException {
-    JsonNode parts = new ObjectMapper().readTree(PublishedSchema.text()).path("$defs");
+    JsonNode parts = new ObjectMapper().readTree(FrameworkJsonSchema.text()).path("$defs");
     for (Concept concept : all()) {
       for (String key : concept.keys()) {
         int slash = key.indexOf('/');
-        JsonNode its =
+        JsonNode keySchema =
             parts.path(key.substring(0, slash)).path("properties").path(key.substring(slash + 1));
-        assertTrue(its.has("description"), () -> concept.id() + ": " + key);
+        assertTrue(keySchema.has("description"), () -> concept.id() + ": " + key);
       }
     }
   }

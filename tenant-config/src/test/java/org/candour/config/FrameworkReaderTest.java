@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.candour.framework.Framework;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A framework is read, or every validation error is reported with its location")
 class FrameworkReaderTest {
   @Test
-  void reads_a_sound_framework() {
-    ReadFramework reading = new Small(Small.SOUND).read();
+  void reads_a_valid_framework() {
+    FrameworkReadResult reading = new SmallFramework(SmallFramework.SOUND).read();
     assertEquals(List.of(), reading.defects());
     Framework framework = reading.framework().orElseThrow();
     assertEquals("northshire", framework.partnership().value());
@@ -30,23 +30,23 @@ class FrameworkReaderTest {
 
   @Test
   void reads_a_rule_named_by_its_id_as_it_is_stated_elsewhere() {
-    Framework framework = new Small(Small.SOUND).read().framework().orElseThrow();
+    Framework framework = new SmallFramework(SmallFramework.SOUND).read().framework().orElseThrow();
     assertEquals(
         "Cases are appraised.",
         framework.reviews().get("appraisal").step("notify").orElseThrow().rule().says());
   }
 
   @Test
-  void names_all_defects_at_once_in_the_order_of_the_document() {
-    Small spoilt =
-        new Small(
-            Small.SOUND
+  void reports_all_errors_at_once_in_document_order() {
+    SmallFramework spoilt =
+        new SmallFramework(
+            SmallFramework.SOUND
                 .replace("version: 4", "version: four")
                 .replace("takes: date,", "takes: dates,")
                 .replace("who: manager", "who: nobody-here"));
     assertEquals(
         List.of(Kind.BAD_VALUE, Kind.NOT_ONE_OF, Kind.DANGLING),
-        spoilt.defects().stream().map(Defect::kind).toList());
+        spoilt.errors().stream().map(FrameworkError::kind).toList());
     assertTrue(spoilt.read().framework().isEmpty());
   }
 
@@ -54,25 +54,26 @@ class FrameworkReaderTest {
   @DisplayName("A key")
   class AKey {
     @Test
-    void that_is_not_known_names_the_nearest_that_is() {
-      Defect defect = Small.with("rungs:", "rung:").defects().get(0);
+    void that_is_unknown_suggests_the_nearest_known_key() {
+      FrameworkError defect = SmallFramework.with("rungs:", "rung:").errors().get(0);
       assertEquals(Kind.UNKNOWN_KEY, defect.kind());
       assertEquals(List.of("rung", "rungs"), defect.arguments());
       assertEquals("ladders.up.rung", defect.place().path());
-      assertEquals("Did you mean “rungs”?", defect.mend());
+      assertEquals("Did you mean “rungs”?", defect.suggestedFix());
     }
 
     @Test
-    void that_is_missing_stands_at_what_lacks_it() {
-      Defect defect = Small.with("    cites: Handbook\n", "").onlyDefectAt("appraisal:");
+    void that_is_missing_is_reported_at_its_parent() {
+      FrameworkError defect =
+          SmallFramework.with("    cites: Handbook\n", "").onlyErrorAt("appraisal:");
       assertEquals(Kind.MISSING, defect.kind());
       assertEquals(List.of("cites"), defect.arguments());
     }
 
     @Test
-    void that_is_here_twice_names_the_first_line() {
-      Defect defect =
-          Small.with("version: 4\n", "version: 4\nversion: 5\n").onlyDefectAt("version: 5");
+    void that_is_duplicated_names_the_first_line() {
+      FrameworkError defect =
+          SmallFramework.with("version: 4\n", "version: 4\nversion: 5\n").onlyErrorAt("version: 5");
       assertEquals(Kind.KEY_TWICE, defect.kind());
       assertEquals(List.of("version", "3"), defect.arguments());
     }
@@ -83,43 +84,48 @@ class FrameworkReaderTest {
   class AValue {
     @Test
     void of_the_wrong_shape_says_what_was_expected() {
-      Defect defect =
-          Small.with("name: Northshire\n", "name: [North, shire]\n").onlyDefectAt("name: [North");
+      FrameworkError defect =
+          SmallFramework.with("name: Northshire\n", "name: [North, shire]\n")
+              .onlyErrorAt("name: [North");
       assertEquals(List.of("a list", "text"), defect.arguments());
     }
 
     @Test
-    void that_is_no_day_is_told_by_example() {
-      Defect defect = Small.with("2026-04-01", "1 April 2026").onlyDefectAt("1 April 2026");
-      assertEquals("Write “2026-04-01”.", defect.mend());
+    void that_is_not_a_date_is_reported_with_an_example() {
+      FrameworkError defect =
+          SmallFramework.with("2026-04-01", "1 April 2026").onlyErrorAt("1 April 2026");
+      assertEquals("Write “2026-04-01”.", defect.suggestedFix());
     }
 
     @Test
-    void that_is_a_day_no_calendar_has_is_told_so() {
-      Defect defect = Small.with("2026-04-01", "2026-02-30").onlyDefectAt("2026-02-30");
+    void that_is_an_impossible_date_is_reported_as_such() {
+      FrameworkError defect =
+          SmallFramework.with("2026-04-01", "2026-02-30").onlyErrorAt("2026-02-30");
       assertEquals(Kind.NO_SUCH_DAY, defect.kind());
     }
 
     @Test
-    void that_is_no_amount_of_time_is_told_by_example() {
-      Defect defect =
-          Small.with("within: 5 working days", "within: five days").onlyDefectAt("five days");
+    void that_is_not_a_duration_is_reported_with_an_example() {
+      FrameworkError defect =
+          SmallFramework.with("within: 5 working days", "within: five days")
+              .onlyErrorAt("five days");
       assertEquals(Kind.BAD_VALUE, defect.kind());
     }
 
     @Test
     void of_a_closed_set_lists_the_set_and_the_nearest() {
-      Defect defect =
-          Small.with("strength: must meet", "strength: must met").onlyDefectAt("must met");
+      FrameworkError defect =
+          SmallFramework.with("strength: must meet", "strength: must met").onlyErrorAt("must met");
       assertEquals(Kind.NOT_ONE_OF, defect.kind());
-      assertEquals("Did you mean “must meet”?", defect.mend());
+      assertEquals("Did you mean “must meet”?", defect.suggestedFix());
     }
 
     @Test
     void that_reads_as_a_boolean_in_older_yaml_is_plain_text() {
-      Small norway =
-          Small.with("one of: { here: Here, away: Away }", "one of: { here: Here, no: No }");
-      assertEquals(List.of(), norway.defects());
+      SmallFramework norway =
+          SmallFramework.with(
+              "one of: { here: Here, away: Away }", "one of: { here: Here, no: No }");
+      assertEquals(List.of(), norway.errors());
     }
   }
 
@@ -157,7 +163,7 @@ class FrameworkReaderTest {
     }
 
     @Test
-    void to_a_ladder() {
+    void to_an_escalation_path() {
       dangling("if they disagree: up", "if they disagree: ups", "ups", "up");
     }
 
@@ -185,12 +191,12 @@ class FrameworkReaderTest {
       dangling("of: aware\n", "of: awar\n", "awar\n", "aware");
     }
 
-    private static void dangling(String sound, String spoilt, String where, String nearest) {
-      Defect defect = Small.with(sound, spoilt).onlyDefectAt(where);
+    private static void dangling(String original, String broken, String where, String nearest) {
+      FrameworkError defect = SmallFramework.with(original, broken).onlyErrorAt(where);
       assertEquals(Kind.DANGLING, defect.kind());
       assertEquals(where.strip(), defect.arguments().get(1));
       if (!nearest.isEmpty()) {
-        assertEquals("Did you mean “" + nearest + "”?", defect.mend());
+        assertEquals("Did you mean “" + nearest + "”?", defect.suggestedFix());
       }
     }
   }
@@ -199,35 +205,35 @@ class FrameworkReaderTest {
   @DisplayName("A rule")
   class ARule {
     @Test
-    void stated_twice_with_the_same_words_is_one_rule() {
+    void stated_twice_with_the_same_text_is_one_rule() {
       assertEquals(
           List.of(),
-          Small.with(
+          SmallFramework.with(
                   "rungs: [",
                   "says: Two seats., cites: \"Handbook, Panel\", level: refuse, rungs: [")
-              .defects());
+              .errors());
     }
 
     @Test
-    void stated_twice_with_other_words_is_a_defect() {
-      Defect defect =
-          Small.with(
+    void stated_twice_with_different_text_is_an_error() {
+      FrameworkError defect =
+          SmallFramework.with(
                   "rungs: [",
                   "says: Three seats., cites: \"Handbook, Panel\", level: refuse, rungs: [")
-              .defects()
+              .errors()
               .get(0);
       assertEquals(Kind.RULE_TWICE, defect.kind());
       assertEquals("ladders.up.rule", defect.place().path());
     }
 
     @Test
-    void that_gives_way_to_no_reason_is_set_aside_by_nobody() {
-      Defect defect =
-          Small.with(
+    void that_cannot_be_overridden_may_not_name_who_overrides_it() {
+      FrameworkError defect =
+          SmallFramework.with(
                   "rungs: [",
                   "says: Two seats., cites: \"Handbook, Panel\", level: refuse, set aside by:"
                       + " [manager], rungs: [")
-              .defects()
+              .errors()
               .stream()
               .filter(d -> d.kind() == Kind.SETS_NOTHING_ASIDE)
               .findFirst()
@@ -237,81 +243,86 @@ class FrameworkReaderTest {
   }
 
   @Test
-  void a_test_without_limbs_is_a_defect() {
-    Defect defect =
-        Small.with("any of: [{ fact: harmed }, { fact: place, is: here }]", "any of: []")
-            .onlyDefectAt("harm:");
+  void a_test_without_sub_conditions_is_an_error() {
+    FrameworkError defect =
+        SmallFramework.with("any of: [{ fact: harmed }, { fact: place, is: here }]", "any of: []")
+            .onlyErrorAt("harm:");
     assertEquals(Kind.NO_PARTS, defect.kind());
   }
 
   @Test
-  void a_body_of_which_no_quorum_is_said_is_a_defect() {
+  void a_body_that_omits_its_quorum_is_an_error() {
     String quorum =
-        Small.SOUND.substring(
-            Small.SOUND.indexOf("    quorum:"), Small.SOUND.indexOf("    decides by"));
-    Defect defect = Small.with(quorum, "").onlyDefectAt("case-panel:");
+        SmallFramework.SOUND.substring(
+            SmallFramework.SOUND.indexOf("    quorum:"),
+            SmallFramework.SOUND.indexOf("    decides by"));
+    FrameworkError defect = SmallFramework.with(quorum, "").onlyErrorAt("case-panel:");
     assertEquals(Kind.QUORUM_NOT_SAID, defect.kind());
   }
 
   @Test
-  void a_body_whose_quorum_is_said_to_be_not_set_is_sound() {
+  void a_body_whose_quorum_is_explicitly_not_set_is_valid() {
     String quorum =
-        Small.SOUND.substring(
-            Small.SOUND.indexOf("    quorum:"), Small.SOUND.indexOf("    decides by"));
-    Small silent =
-        Small.with(
+        SmallFramework.SOUND.substring(
+            SmallFramework.SOUND.indexOf("    quorum:"),
+            SmallFramework.SOUND.indexOf("    decides by"));
+    SmallFramework silent =
+        SmallFramework.with(
             quorum,
             """
                 quorum: not set
                 recommended quorum: { each of: [police], online: counts, adopted: no }
             """);
-    assertEquals(List.of(), silent.defects());
+    assertEquals(List.of(), silent.errors());
   }
 
   @Test
-  void one_id_for_a_post_and_a_tag_is_a_defect() {
-    Defect defect =
-        Small.with("  manager: {", "  police: { name: Constable }\n  manager: {")
-            .onlyDefectAt("police: { name: Constable");
+  void one_id_for_a_post_and_a_tag_is_an_error() {
+    FrameworkError defect =
+        SmallFramework.with("  manager: {", "  police: { name: Constable }\n  manager: {")
+            .onlyErrorAt("police: { name: Constable");
     assertEquals(Kind.NAME_TWICE, defect.kind());
   }
 
   @Test
-  void a_question_of_its_own_with_the_id_of_a_fact_is_a_defect() {
-    Defect defect =
-        Small.with(
+  void an_inline_question_with_the_id_of_a_fact_is_an_error() {
+    FrameworkError defect =
+        SmallFramework.with(
                 "facts: [harmed, aware, place] }",
                 "facts: [aware, place], asks: { harmed: { name: Harmed, takes: yes or no } } }")
-            .onlyDefectAt("harmed: { name: Harmed");
+            .onlyErrorAt("harmed: { name: Harmed");
     assertEquals(Kind.NAME_TWICE, defect.kind());
   }
 
   @Test
   void a_post_of_one_agency_cannot_be_one_of_every_agency() {
-    Defect defect =
-        Small.with("agency: council }\noutside", "agency: council, in every agency: yes }\noutside")
-            .onlyDefectAt("director: {");
+    FrameworkError defect =
+        SmallFramework.with(
+                "agency: council }\noutside", "agency: council, in every agency: yes }\noutside")
+            .onlyErrorAt("director: {");
     assertEquals(Kind.NOT_TOGETHER, defect.kind());
   }
 
   @Test
-  void an_answer_that_its_fact_does_not_have_is_a_defect() {
-    Defect defect =
-        Small.with("{ fact: place, is: here }", "{ fact: place, is: hear }").onlyDefectAt("hear }");
+  void an_answer_that_its_fact_does_not_have_is_an_error() {
+    FrameworkError defect =
+        SmallFramework.with("{ fact: place, is: here }", "{ fact: place, is: hear }")
+            .onlyErrorAt("hear }");
     assertEquals(Kind.NOT_AN_ANSWER, defect.kind());
-    assertTrue(defect.mend().contains("here"), defect.mend());
+    assertTrue(defect.suggestedFix().contains("here"), defect.suggestedFix());
   }
 
   @Test
   void a_fact_with_answers_of_its_own_has_to_say_which_is_meant() {
-    Defect defect =
-        Small.with("{ fact: place, is: here }", "{ fact: place }").onlyDefectAt("{ fact: place }");
+    FrameworkError defect =
+        SmallFramework.with("{ fact: place, is: here }", "{ fact: place }")
+            .onlyErrorAt("{ fact: place }");
     assertEquals(Kind.ANSWER_NOT_SAID, defect.kind());
   }
 
   /** An error kind that no test triggers could be wrong or unreachable without anyone noticing. */
   @Test
-  void every_kind_of_defect_is_provoked_by_a_test() throws IOException {
+  void every_error_kind_is_triggered_by_a_test() throws IOException {
     StringBuilder tests = new StringBuilder();
     try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
       for (Path file : files.filter(f -> f.toString().endsWith(".java")).toList()) {
@@ -326,11 +337,15 @@ class FrameworkReaderTest {
   }
 
   @Test
-  void every_kind_of_defect_is_worded() {
+  void every_error_kind_has_a_message() {
     for (Kind kind : Kind.values()) {
-      Defect defect = new Defect(new org.candour.config.defect.Place("a.b", 3, 5), kind, List.of());
-      assertTrue(defect.words().startsWith("line 3, column 5: a.b: "), defect.words());
-      assertTrue(defect.mend().endsWith(".") || defect.mend().endsWith("?"), defect.mend());
+      FrameworkError defect =
+          new FrameworkError(
+              new org.candour.config.defect.SourceLocation("a.b", 3, 5), kind, List.of());
+      assertTrue(defect.describe().startsWith("line 3, column 5: a.b: "), defect.describe());
+      assertTrue(
+          defect.suggestedFix().endsWith(".") || defect.suggestedFix().endsWith("?"),
+          defect.suggestedFix());
     }
   }
 }

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Sort;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Category;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,18 +67,18 @@ class FuzzTest {
   private long longest;
 
   @Test
-  void no_bent_framework_throws_or_takes_long() {
+  void no_mutated_framework_throws_or_takes_long() {
     List<byte[]> shipped =
-        Catalogue.partnerships().stream()
-            .map(Catalogue::text)
+        BundledFrameworks.partnerships().stream()
+            .map(BundledFrameworks::text)
             .sorted((a, b) -> a.length - b.length)
             .toList();
-    List<JsonNode> trees = shipped.stream().map(Bent::json).toList();
+    List<JsonNode> trees = shipped.stream().map(MutatedFramework::json).toList();
     shipped.forEach(yaml -> new FrameworkReader().read(yaml));
     for (int i = 0; i < TIMES; i++) {
       // favour the smaller frameworks
       int which = Math.min(random.nextInt(shipped.size()), random.nextInt(shipped.size()));
-      answered(i % 2 == 0 ? tree(trees.get(which)) : bytes(shipped.get(which)), i);
+      assertHandled(i % 2 == 0 ? tree(trees.get(which)) : bytes(shipped.get(which)), i);
     }
     System.out.println(
         "fuzz: "
@@ -93,12 +93,12 @@ class FuzzTest {
     assertTrue(counts.size() > 2, counts.toString());
   }
 
-  private void answered(byte[] document, int number) {
+  private void assertHandled(byte[] document, int number) {
     long began = THREADS.getCurrentThreadCpuTime();
     try {
-      ReadFramework reading = new FrameworkReader().read(document);
+      FrameworkReadResult reading = new FrameworkReader().read(document);
       assertEquals(reading.framework().isEmpty(), !reading.defects().isEmpty());
-      reading.defects().forEach(d -> assertTrue(d.words().length() < 5_000, d.kind().name()));
+      reading.defects().forEach(d -> assertTrue(d.describe().length() < 5_000, d.kind().name()));
       count(reading);
     } catch (RuntimeException | StackOverflowError e) {
       throw new AssertionError(
@@ -109,21 +109,21 @@ class FuzzTest {
     assertTrue(millis < MOST_MILLIS, () -> "document " + number + " took " + millis + " ms");
   }
 
-  private void count(ReadFramework reading) {
-    Sort worst =
+  private void count(FrameworkReadResult reading) {
+    Category worst =
         reading.defects().stream()
-            .map(Defect::kind)
-            .map(Defect.Kind::sort)
-            .min(Sort::compareTo)
-            .orElse(Sort.WARNING);
+            .map(FrameworkError::kind)
+            .map(FrameworkError.Kind::sort)
+            .min(Category::compareTo)
+            .orElse(Category.WARNING);
     counts.merge(
         reading.defects().isEmpty() ? "sound" : worst.name().toLowerCase(java.util.Locale.UK),
         1,
         Integer::sum);
   }
 
-  private byte[] tree(JsonNode sound) {
-    Bent bent = new Bent(sound, random);
+  private byte[] tree(JsonNode original) {
+    MutatedFramework bent = new MutatedFramework(original, random);
     for (int times = 0; times <= random.nextInt(4); times++) {
       switch (random.nextInt(7)) {
         case 0 -> bent.unknownKey();
@@ -132,15 +132,15 @@ class FuzzTest {
         case 3 -> bent.wrongWord();
         case 4 -> bent.transplant();
         case 5 -> bent.renamed();
-        default -> bent.nasty(NASTY.get(random.nextInt(NASTY.size())));
+        default -> bent.insertHostileText(NASTY.get(random.nextInt(NASTY.size())));
       }
     }
     return bent.bytes();
   }
 
-  private byte[] bytes(byte[] sound) {
+  private byte[] bytes(byte[] original) {
     byte[] signs = ":{}[],#&*!|>'\"%@`-?\\ \n\r\t0aZ~\0\u007f".getBytes(StandardCharsets.UTF_8);
-    byte[] bent = sound.clone();
+    byte[] bent = original.clone();
     for (int times = 0; times <= random.nextInt(4); times++) {
       int at = random.nextInt(bent.length);
       switch (random.nextInt(5)) {

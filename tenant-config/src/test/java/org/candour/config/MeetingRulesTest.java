@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("What a framework says of quorum, votes and the chair")
 class MeetingRulesTest {
-  private final Constitution forum = Forum.forum();
+  private final Constitution forum = ForumFrameworkFixture.forum();
 
   @Test
-  void a_capped_quorum_says_which_reading_is_taken() {
+  void a_capped_quorum_states_its_interpretation() {
     assertEquals(
         "At least 4 members, and of those 4 at most half councillors.", forum.quorum().words());
     assertEquals(
@@ -31,7 +31,7 @@ class MeetingRulesTest {
   }
 
   @Test
-  void the_voters_the_room_and_the_casting_vote_are_said() {
+  void the_voters_the_room_and_the_casting_vote_are_described() {
     assertEquals(
         "The statutory partners in the room vote; more than half of those voting carries. At a tie"
             + " the chair has a casting vote, but not on financial business.",
@@ -68,7 +68,7 @@ class MeetingRulesTest {
     }
 
     @Test
-    void goes_by_the_body_in_what_it_leaves_out() {
+    void inherits_what_it_omits_from_the_body() {
       assertEquals(forum.quorum(), forum.on(Optional.of("ordinary")).quorum());
       assertEquals(forum.voting(), forum.on(Optional.of("ordinary")).voting());
       assertEquals(forum.votingRule(), forum.on(Optional.empty()).votingRule());
@@ -76,7 +76,7 @@ class MeetingRulesTest {
 
     @Test
     void is_named_by_the_step() {
-      Framework framework = Forum.framework();
+      Framework framework = ForumFrameworkFixture.framework();
       Step.Decision step =
           (Step.Decision) framework.reviews().get("spending").step("spend").orElseThrow();
       assertEquals(Optional.of("financial"), step.business());
@@ -89,22 +89,29 @@ class MeetingRulesTest {
         forum
             .body()
             .chair()
-            .chair(Facts.none(), LocalDate.of(2026, 5, 1), Forum.framework().register());
+            .chair(
+                Facts.none(),
+                LocalDate.of(2026, 5, 1),
+                ForumFrameworkFixture.framework().register());
     assertTrue(chair.says().contains("The term is normally 2 years, up to 31 March 2028."));
     assertTrue(chair.vice().isPresent());
   }
 
   @Test
-  void a_rota_may_be_of_posts_and_pass_over_whoever_has_an_interest() {
-    Constitution its =
+  void a_rota_may_be_of_posts_and_skip_members_with_an_interest() {
+    Constitution constitution =
         read(
             "one of: [leader, public-health], for: 2 years, ends: normally, since: 2026-04-01",
             "rotates: [leader, public-health], every: 6 months, since: 2026-04-01, ends: normally,"
                 + " interest passes it on: yes");
     Chair chair =
-        its.body()
+        constitution
+            .body()
             .chair()
-            .chair(Facts.none(), LocalDate.of(2026, 10, 1), Forum.framework().register());
+            .chair(
+                Facts.none(),
+                LocalDate.of(2026, 10, 1),
+                ForumFrameworkFixture.framework().register());
     assertTrue(chair.says().contains("this turn is the Director of Public Health's."));
   }
 
@@ -146,11 +153,16 @@ class MeetingRulesTest {
         "appointment asks: conflict| appointment asks: conflicts|"
             + " DANGLING posts.reviewer.appointment asks"
       })
-  void a_slip_is_found(String sound, String slip, String defect) {
-    assertEquals(List.of(defect), Forum.with(sound, slip).defects());
+  void a_mistake_is_reported(String sound, String slip, String defect) {
+    assertEquals(List.of(defect), ForumFrameworkFixture.with(sound, slip).errors());
   }
 
-  private static Constitution read(String sound, String other) {
-    return Forum.with(sound, other).read().framework().orElseThrow().bodies().get("forum");
+  private static Constitution read(String original, String other) {
+    return ForumFrameworkFixture.with(original, other)
+        .read()
+        .framework()
+        .orElseThrow()
+        .bodies()
+        .get("forum");
   }
 }

@@ -37,7 +37,7 @@ class NothingNamedInCodeTest {
     List<Path> files = sources();
     assertTrue(files.size() > 100, "too few sources: " + files.size());
     for (Path file : files) {
-      String text = " " + plain(file.getFileName() + "\n" + Files.readString(file)) + " ";
+      String text = " " + normalise(file.getFileName() + "\n" + Files.readString(file)) + " ";
       names.stream()
           .filter(name -> text.contains(" " + name + " "))
           .forEach(name -> found.add(file + " names “" + name + "”"));
@@ -47,16 +47,16 @@ class NothingNamedInCodeTest {
 
   @Test
   void however_it_is_spelled() {
-    assertEquals("review group", plain("ReviewGroup").strip());
-    assertEquals("review group", plain("review-group").strip());
-    assertEquals("review group", plain("REVIEW_GROUP").strip());
-    assertEquals("review group", plain("“Review Group”").strip());
+    assertEquals("review group", normalise("ReviewGroup").strip());
+    assertEquals("review group", normalise("review-group").strip());
+    assertEquals("review group", normalise("REVIEW_GROUP").strip());
+    assertEquals("review group", normalise("“Review Group”").strip());
   }
 
   private static Set<String> names() {
     Set<String> names = new TreeSet<>();
-    List<Framework> frameworks = new ArrayList<>(Catalogue.all().values());
-    frameworks.add(Catalogue.framework(Catalogue.example()));
+    List<Framework> frameworks = new ArrayList<>(BundledFrameworks.all().values());
+    frameworks.add(BundledFrameworks.framework(BundledFrameworks.example()));
     for (Framework framework : frameworks) {
       Stream.of(
               Stream.of(framework.partnership().value(), framework.name()),
@@ -65,14 +65,14 @@ class NothingNamedInCodeTest {
                   .flatMap(b -> Stream.concat(Stream.of(b.id(), b.name()), b.aliases().stream())),
               framework.reviews().values().stream().flatMap(r -> Stream.of(r.id(), r.name())))
           .flatMap(all -> all)
-          .map(name -> plain(name).strip())
+          .map(name -> normalise(name).strip())
           .forEach(names::add);
     }
     return names;
   }
 
   /** Normalises text to lower-case words separated by single spaces, however they were joined. */
-  private static String plain(String text) {
+  private static String normalise(String text) {
     return HUMP.matcher(text)
         .replaceAll(" ")
         .toLowerCase(Locale.ROOT)

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -19,65 +19,68 @@ class NumbersAndPacksTest {
       """;
 
   /** Returns the small framework with a step that applies under this condition. */
-  private static Small escalating(String when) {
-    Small asked =
-        new Small(
-            Small.SOUND.replace(
+  private static SmallFramework escalating(String when) {
+    SmallFramework asked =
+        new SmallFramework(
+            SmallFramework.SOUND.replace(
                 "facts: [harmed, aware, place]", "facts: [harmed, aware, place, cost, budget]"));
-    return new Small(
+    return new SmallFramework(
         asked.text().replace("bodies:\n", FACTS + "bodies:\n")
             + "      escalate: { duty: Escalated, who: manager, rule: NS-G-01, when: "
             + when
             + " }\n");
   }
 
-  private static Small packed(String pack) {
-    return Small.with("tells: ministry", "tells: ministry\n        must contain: " + pack);
+  private static SmallFramework packed(String pack) {
+    return SmallFramework.with("tells: ministry", "tells: ministry\n        must contain: " + pack);
   }
 
-  private static void plays(Small small, String facts, String when, String then) {
-    small.plays(
+  private static void assertExamplePasses(
+      SmallFramework small, String facts, String when, String then) {
+    small.assertExamplePasses(
         "facts: { harmed: yes, aware: 2026-05-29, place: here" + facts + " }",
         "given: [{ at: 2026-06-01, by: council, refer: appraisal }]",
         "when: { at: 2026-06-02, " + when + " }",
         "then: { " + then + " }");
   }
 
-  private static void stands(String when, String facts, String state) {
-    plays(escalating(when), facts, "facts: { harmed: yes }", "steps: { escalate: " + state + " }");
+  private static void assertStepState(String when, String facts, String state) {
+    assertExamplePasses(
+        escalating(when), facts, "facts: { harmed: yes }", "steps: { escalate: " + state + " }");
   }
 
   @Nested
   class A_number {
     @Test
     void over_a_threshold_asks_for_a_step_and_one_on_it_does_not() {
-      stands("{ fact: cost, more than: 10000 }", ", cost: 10001", "open");
-      stands("{ fact: cost, more than: 10000 }", ", cost: 10000", "not asked");
+      assertStepState("{ fact: cost, more than: 10000 }", ", cost: 10001", "open");
+      assertStepState("{ fact: cost, more than: 10000 }", ", cost: 10000", "not asked");
     }
 
     @Test
     void may_be_compared_with_that_of_another_fact_such_as_the_budget_of_the_review() {
-      stands("{ fact: cost, more than: budget }", ", cost: 900, budget: 800", "open");
-      stands("{ fact: cost, more than: budget }", ", cost: 800, budget: 800", "not asked");
+      assertStepState("{ fact: cost, more than: budget }", ", cost: 900, budget: 800", "open");
+      assertStepState("{ fact: cost, more than: budget }", ", cost: 800, budget: 800", "not asked");
     }
 
     @Test
-    void may_have_to_be_at_least_or_less_than_so_much() {
-      stands("{ fact: cost, at least: 10 }", ", cost: 10", "open");
-      stands("{ fact: cost, at least: 10 }", ", cost: 9", "not asked");
-      stands("{ fact: cost, less than: 10 }", ", cost: 9", "open");
-      stands("{ fact: cost, less than: 10 }", ", cost: 10", "not asked");
+    void may_be_tested_with_at_least_or_less_than() {
+      assertStepState("{ fact: cost, at least: 10 }", ", cost: 10", "open");
+      assertStepState("{ fact: cost, at least: 10 }", ", cost: 9", "not asked");
+      assertStepState("{ fact: cost, less than: 10 }", ", cost: 9", "open");
+      assertStepState("{ fact: cost, less than: 10 }", ", cost: 10", "not asked");
     }
 
     @Test
-    void that_nobody_has_said_decides_nothing() {
-      stands("{ fact: cost, more than: 10000 }", "", "waits");
-      stands("{ fact: cost, more than: budget }", ", cost: 900, budget: not known", "waits");
+    void that_is_unknown_decides_nothing() {
+      assertStepState("{ fact: cost, more than: 10000 }", "", "waits");
+      assertStepState(
+          "{ fact: cost, more than: budget }", ", cost: 900, budget: not known", "waits");
     }
 
     @Test
-    void is_told_in_words() {
-      Small small = escalating("{ fact: cost, more than: budget }");
+    void is_described_in_plain_english() {
+      SmallFramework small = escalating("{ fact: cost, more than: budget }");
       assertEquals(
           "What it costs: more than The budget",
           small
@@ -91,21 +94,21 @@ class NumbersAndPacksTest {
               .guard()
               .onlyWhen()
               .orElseThrow()
-              .judge(org.candour.criteria.Facts.none())
+              .evaluate(org.candour.criteria.Facts.none())
               .says());
     }
 
     @Test
-    void is_a_defect_where_the_fact_holds_none_or_is_not_there() {
+    void is_an_error_if_the_fact_is_unknown_or_not_numeric() {
       assertEquals(
           List.of(Kind.NOT_TOGETHER),
-          escalating("{ fact: place, more than: 10 }").defects().stream()
-              .map(Defect::kind)
+          escalating("{ fact: place, more than: 10 }").errors().stream()
+              .map(FrameworkError::kind)
               .toList());
       assertEquals(
           List.of(Kind.DANGLING),
-          escalating("{ fact: cost, more than: bugdet }").defects().stream()
-              .map(Defect::kind)
+          escalating("{ fact: cost, more than: bugdet }").errors().stream()
+              .map(FrameworkError::kind)
               .toList());
     }
   }
@@ -117,14 +120,15 @@ class NumbersAndPacksTest {
             + " clause: { name: The clause on keeping records secure, when: { fact: harmed } } }";
 
     @Test
-    void goes_out_once_everything_it_must_contain_is_said_to_be_in_it() {
-      plays(packed(THREE), "", "do: notify", "steps: { notify: met }");
+    void is_sent_once_all_required_contents_are_confirmed() {
+      assertExamplePasses(packed(THREE), "", "do: notify", "steps: { notify: met }");
     }
 
     @Test
-    void is_refused_when_one_of_them_is_not_in_it_or_not_spoken_of() {
-      plays(packed(THREE), "", "do: notify, answers: { notice: no }", "refused: NS-G-01");
-      plays(
+    void is_refused_when_a_required_item_is_missing_or_unconfirmed() {
+      assertExamplePasses(
+          packed(THREE), "", "do: notify, answers: { notice: no }", "refused: NS-G-01");
+      assertExamplePasses(
           packed(THREE),
           "",
           "do: notify, without: clause",
@@ -133,7 +137,7 @@ class NumbersAndPacksTest {
 
     @Test
     void need_not_contain_what_is_for_other_cases() {
-      plays(
+      assertExamplePasses(
           packed("{ clause: { name: The clause, when: { fact: place, is: away } } }"),
           "",
           "do: notify, without: clause",
@@ -141,15 +145,15 @@ class NumbersAndPacksTest {
     }
 
     @Test
-    void is_a_defect_when_a_question_has_the_same_id() {
-      Small twice =
-          Small.with(
+    void is_an_error_when_a_question_has_the_same_id() {
+      SmallFramework twice =
+          SmallFramework.with(
               "tells: ministry",
               "tells: ministry\n        asks: { form: { name: Form?, takes: yes or no } }"
                   + "\n        must contain: { form: The form }");
       assertTrue(
-          twice.defects().stream().anyMatch(d -> d.kind() == Kind.NAME_TWICE),
-          twice.defects()::toString);
+          twice.errors().stream().anyMatch(d -> d.kind() == Kind.NAME_TWICE),
+          twice.errors()::toString);
     }
   }
 }

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
-import org.candour.config.defect.OtherFile;
-import org.candour.config.saved.SavedText;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.defect.NonTextFormat;
+import org.candour.config.saved.SavedTextCleaner;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,55 +28,63 @@ class OtherFilesTest {
 
   static Stream<Arguments> files() throws IOException {
     return Stream.of(
-        file(OtherFile.PDF, latin("%PDF-1.7\n%\u00e2\u00e3\n1 0 obj\n")),
-        file(OtherFile.PDF, latin("%PDF-1.4\n1 0 obj << /Type /Catalog >>\n%%EOF\n")),
-        file(OtherFile.RICH_TEXT, latin("{\\rtf1\\ansi{\\fonttbl}partnership: northshire\\par}")),
-        file(OtherFile.WEB_PAGE, latin("\r\n<!DOCTYPE html><html><body>name: x</body></html>")),
-        file(OtherFile.WEB_PAGE, "\uFEFF<html>\nname: x\n".getBytes(StandardCharsets.UTF_8)),
-        file(OtherFile.WEB_PAGE, "\uFEFF<html>\nname: x\n".getBytes(StandardCharsets.UTF_16LE)),
-        file(OtherFile.WORD, zip("[Content_Types].xml", "_rels/.rels", "word/document.xml")),
-        file(OtherFile.EXCEL, zip("[Content_Types].xml", "_rels/.rels", "xl/workbook.xml")),
-        file(OtherFile.ZIP, zip("framework.yaml")),
-        file(OtherFile.OPEN_DOCUMENT, openDocument()),
-        file(OtherFile.WORD, latin(OLD + wide("Root Entry") + wide("WordDocument"))),
-        file(OtherFile.EXCEL, latin(OLD + wide("Root Entry") + wide("Workbook"))),
-        file(OtherFile.LOCKED, latin(OLD + wide("EncryptedPackage"))),
-        file(OtherFile.PICTURE, latin("\u0089PNG\r\n\u001a\n\0\0\0\rIHDR")),
-        file(OtherFile.PICTURE, latin("\u00ff\u00d8\u00ff\u00e0\0\u0010JFIF")),
-        file(OtherFile.MAIL, latin("From: a@b.example\r\nMIME-Version: 1.0\r\n\r\nname: x\r\n")));
+        file(NonTextFormat.PDF, latin("%PDF-1.7\n%\u00e2\u00e3\n1 0 obj\n")),
+        file(NonTextFormat.PDF, latin("%PDF-1.4\n1 0 obj << /Type /Catalog >>\n%%EOF\n")),
+        file(
+            NonTextFormat.RICH_TEXT,
+            latin("{\\rtf1\\ansi{\\fonttbl}partnership: northshire\\par}")),
+        file(NonTextFormat.WEB_PAGE, latin("\r\n<!DOCTYPE html><html><body>name: x</body></html>")),
+        file(NonTextFormat.WEB_PAGE, "\uFEFF<html>\nname: x\n".getBytes(StandardCharsets.UTF_8)),
+        file(NonTextFormat.WEB_PAGE, "\uFEFF<html>\nname: x\n".getBytes(StandardCharsets.UTF_16LE)),
+        file(NonTextFormat.WORD, zip("[Content_Types].xml", "_rels/.rels", "word/document.xml")),
+        file(NonTextFormat.EXCEL, zip("[Content_Types].xml", "_rels/.rels", "xl/workbook.xml")),
+        file(NonTextFormat.ZIP, zip("framework.yaml")),
+        file(NonTextFormat.OPEN_DOCUMENT, openDocument()),
+        file(NonTextFormat.WORD, latin(OLD + wide("Root Entry") + wide("WordDocument"))),
+        file(NonTextFormat.EXCEL, latin(OLD + wide("Root Entry") + wide("Workbook"))),
+        file(NonTextFormat.LOCKED, latin(OLD + wide("EncryptedPackage"))),
+        file(NonTextFormat.PICTURE, latin("\u0089PNG\r\n\u001a\n\0\0\0\rIHDR")),
+        file(NonTextFormat.PICTURE, latin("\u00ff\u00d8\u00ff\u00e0\0\u0010JFIF")),
+        file(
+            NonTextFormat.MAIL,
+            latin("From: a@b.example\r\nMIME-Version: 1.0\r\n\r\nname: x\r\n")));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("files")
-  void whatever_it_is(OtherFile is, byte[] saved) {
-    assertEquals(Optional.of(is), SavedText.other(saved));
-    List<Defect> defects = new FrameworkReader().read(saved).defects();
-    assertEquals(List.of(Kind.OTHER_FILE), defects.stream().map(Defect::kind).toList());
-    assertEquals("This is " + is.called() + ", not plain text.", defects.get(0).says());
-    assertEquals(is.mend(), defects.get(0).mend());
+  void whatever_it_is(NonTextFormat is, byte[] saved) {
+    assertEquals(Optional.of(is), SavedTextCleaner.detectNonTextFormat(saved));
+    List<FrameworkError> defects = new FrameworkReader().read(saved).defects();
+    assertEquals(List.of(Kind.OTHER_FILE), defects.stream().map(FrameworkError::kind).toList());
+    assertEquals("This is " + is.displayName() + ", not plain text.", defects.get(0).message());
+    assertEquals(is.suggestedFix(), defects.get(0).suggestedFix());
   }
 
   @Test
-  void also_where_it_is_larger_than_any_policy_or_of_a_program_that_nobody_knows() {
+  void even_if_it_is_oversized_or_of_an_unknown_format() {
     byte[] large = latin("%PDF-1.7\n" + "x".repeat(2_000_000));
     assertEquals(Kind.OTHER_FILE, new FrameworkReader().read(large).defects().get(0).kind());
-    Defect unknown =
+    FrameworkError unknown =
         new FrameworkReader().read(latin("MZ\u0090\0\3\0\u00ff\u00ff")).defects().get(0);
-    assertTrue(unknown.says().startsWith("This is a file of another program"), unknown.words());
+    assertTrue(
+        unknown.message().startsWith("This is a file of another program"), unknown.describe());
   }
 
   @Test
-  void and_text_is_none_of_them_however_it_was_saved() {
+  void and_text_in_any_encoding_is_not_mistaken_for_one() {
     for (Charset saved :
         List.of(
             StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, Charset.forName("windows-1252"))) {
-      assertEquals(Optional.empty(), SavedText.other(Small.SOUND.getBytes(saved)));
+      assertEquals(
+          Optional.empty(),
+          SavedTextCleaner.detectNonTextFormat(SmallFramework.SOUND.getBytes(saved)));
     }
-    assertEquals(Optional.empty(), SavedText.other(latin("# <b>\nname: <b>\n")));
-    assertEquals(Optional.empty(), SavedText.other(new byte[0]));
+    assertEquals(
+        Optional.empty(), SavedTextCleaner.detectNonTextFormat(latin("# <b>\nname: <b>\n")));
+    assertEquals(Optional.empty(), SavedTextCleaner.detectNonTextFormat(new byte[0]));
   }
 
-  private static Arguments file(OtherFile is, byte[] saved) {
+  private static Arguments file(NonTextFormat is, byte[] saved) {
     return Arguments.of(is, saved);
   }
 

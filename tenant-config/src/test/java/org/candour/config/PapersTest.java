@@ -2,7 +2,7 @@ package org.candour.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.candour.config.defect.Defect.Kind;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -17,9 +17,9 @@ class PapersTest {
           + " up to: 3, repeats: { on: { name: When, takes: date }, what: { name: What, takes:"
           + " text } } } } }\n";
 
-  private static Small paper(String keys) {
-    return new Small(
-        Small.SOUND.replace(
+  private static SmallFramework paper(String keys) {
+    return new SmallFramework(
+        SmallFramework.SOUND.replace(
                 "reviews:\n",
                 "papers: { pack: { name: The pack, review: appraisal, rule: NS-G-01, "
                     + keys
@@ -27,22 +27,22 @@ class PapersTest {
             + STEPS);
   }
 
-  private static void plays(Small small, String given, String then) {
-    small.plays(
+  private static void assertExamplePasses(SmallFramework small, String given, String then) {
+    small.assertExamplePasses(
         "people: { nora: { agency: council }, paul: { agency: force } }",
         "given: [{ at: 2026-06-01, by: council, refer: appraisal }" + given + "]",
         "then: { " + then + " }");
   }
 
-  private static Kind defect(String keys) {
-    return paper(keys).onlyDefect();
+  private static Kind errorKind(String keys) {
+    return paper(keys).onlyErrorKind();
   }
 
   @Nested
   class A_paper_is_seen {
     @Test
-    void by_those_it_is_for_and_by_nobody_else() {
-      plays(
+    void only_by_its_audience() {
+      assertExamplePasses(
           paper("seen by: [{ who: manager }, { who: police }]"),
           "",
           "sees: { pack: [manager, paul, not nora, not director] }");
@@ -50,23 +50,24 @@ class PapersTest {
 
     @Test
     void by_anybody_where_the_framework_does_not_say() {
-      plays(paper("drawn from: referral"), "", "sees: { pack: [manager, nora] }");
+      assertExamplePasses(paper("drawn from: referral"), "", "sees: { pack: [manager, nora] }");
     }
 
     @Test
     void after_a_step_or_until_one() {
-      Small small =
+      SmallFramework small =
           paper("seen by: [{ who: manager, until: notify }, { who: director, after: notify }]");
-      plays(small, "", "sees: { pack: [manager, not director] }");
-      plays(small, ", { at: 2026-06-02, do: notify }", "sees: { pack: [not manager, director] }");
+      assertExamplePasses(small, "", "sees: { pack: [manager, not director] }");
+      assertExamplePasses(
+          small, ", { at: 2026-06-02, do: notify }", "sees: { pack: [not manager, director] }");
     }
 
     @Test
     void only_once_their_agency_has_declared_its_interests() {
-      Small small = paper("seen by: { who: each involved agency, once: declared }");
+      SmallFramework small = paper("seen by: { who: each involved agency, once: declared }");
       String asked = ", { involve: [council, force] }";
-      plays(small, asked, "sees: { pack: [not nora, not paul] }");
-      plays(
+      assertExamplePasses(small, asked, "sees: { pack: [not nora, not paul] }");
+      assertExamplePasses(
           small,
           asked + ", { do: declared, by: paul, agency: force }",
           "sees: { pack: [not nora, paul] }");
@@ -74,13 +75,13 @@ class PapersTest {
   }
 
   @Nested
-  class A_paper_is_drawn {
+  class A_paper_is_compiled {
     @Test
     void from_the_entries_of_its_steps_as_far_as_they_have_come_in() {
-      Small small = paper("drawn from: [referral, returns]");
+      SmallFramework small = paper("drawn from: [referral, returns]");
       String asked = ", { involve: [council, force] }";
-      plays(small, asked, "drawn: { pack: [referral council] }");
-      plays(
+      assertExamplePasses(small, asked, "drawn: { pack: [referral council] }");
+      assertExamplePasses(
           small,
           asked + ", { do: returns, by: paul, agency: force, answers: { held: A note. } }",
           "drawn: { pack: [referral council, returns force] }");
@@ -96,8 +97,8 @@ class PapersTest {
             + " 2026-03-09, what: A form. }, { on: 2026-03-01, what: A letter. }] } }";
 
     @Test
-    void by_date_whoever_gave_them_with_what_has_no_date_last() {
-      plays(
+    void by_date_across_agencies_with_undated_entries_last() {
+      assertExamplePasses(
           paper("drawn from: returns, entries of: contacts, in order of: on"),
           BOTH,
           "entries: { pack: [council 2026-03-01, force 2026-03-05, council 2026-03-09, force no"
@@ -106,13 +107,13 @@ class PapersTest {
 
     @Test
     void and_none_where_it_does_not_say_so() {
-      plays(paper("drawn from: returns"), BOTH, "entries: { pack: [] }");
+      assertExamplePasses(paper("drawn from: returns"), BOTH, "entries: { pack: [] }");
     }
 
     @Test
-    void of_which_one_answer_gives_no_more_than_the_framework_lets_it() {
+    void and_limits_the_entries_per_answer_as_the_framework_sets() {
       paper("drawn from: returns")
-          .plays(
+          .assertExamplePasses(
               "people: { paul: { agency: force } }",
               "given: [{ at: 2026-06-01, by: council, refer: appraisal }, { involve: force }]",
               "when: { do: returns, by: paul, agency: force, answers: { contacts: ["
@@ -123,22 +124,23 @@ class PapersTest {
   }
 
   @Nested
-  class Is_a_defect {
+  class Is_invalid {
     @Test
     void when_it_orders_entries_that_nothing_gives_or_by_what_is_no_date() {
       assertEquals(
-          Kind.DANGLING, defect("drawn from: returns, entries of: contracts, in order of: on"));
+          Kind.DANGLING, errorKind("drawn from: returns, entries of: contracts, in order of: on"));
       assertEquals(
-          Kind.DANGLING, defect("drawn from: referral, entries of: contacts, in order of: on"));
-      assertEquals(Kind.DANGLING, defect("drawn from: returns, entries of: held, in order of: on"));
+          Kind.DANGLING, errorKind("drawn from: referral, entries of: contacts, in order of: on"));
       assertEquals(
-          Kind.DANGLING, defect("drawn from: returns, entries of: contacts, in order of: what"));
+          Kind.DANGLING, errorKind("drawn from: returns, entries of: held, in order of: on"));
+      assertEquals(
+          Kind.DANGLING, errorKind("drawn from: returns, entries of: contacts, in order of: what"));
     }
 
     @Test
     void when_it_says_entries_without_an_order_or_an_order_without_entries() {
-      assertEquals(Kind.MISSING, defect("drawn from: returns, entries of: contacts"));
-      assertEquals(Kind.MISSING, defect("drawn from: returns, in order of: on"));
+      assertEquals(Kind.MISSING, errorKind("drawn from: returns, entries of: contacts"));
+      assertEquals(Kind.MISSING, errorKind("drawn from: returns, in order of: on"));
     }
 
     @Test
@@ -146,30 +148,31 @@ class PapersTest {
       for (String many : new String[] {"100", "0", "many"}) {
         assertEquals(
             Kind.BAD_VALUE,
-            new Small(paper("drawn from: returns").text().replace("up to: 3", "up to: " + many))
-                .onlyDefect());
+            new SmallFramework(
+                    paper("drawn from: returns").text().replace("up to: 3", "up to: " + many))
+                .onlyErrorKind());
       }
     }
 
     @Test
     void when_it_names_a_review_or_a_step_that_is_not_there() {
-      assertEquals(Kind.DANGLING, defect("drawn from: [retruns]"));
-      assertEquals(Kind.DANGLING, defect("seen by: { who: manager, once: declard }"));
+      assertEquals(Kind.DANGLING, errorKind("drawn from: [retruns]"));
+      assertEquals(Kind.DANGLING, errorKind("seen by: { who: manager, once: declard }"));
       assertEquals(
           Kind.DANGLING,
-          new Small(
+          new SmallFramework(
                   paper("drawn from: returns")
                       .text()
                       .replace(
                           "name: The pack, review: appraisal", "name: The pack, review: other"))
-              .defects()
+              .errors()
               .get(0)
               .kind());
     }
 
     @Test
-    void when_nobody_can_ever_see_it() {
-      assertEquals(Kind.NOBODY_OWNS, defect("seen by: { who: chair of case-panel }"));
+    void when_it_can_never_be_seen() {
+      assertEquals(Kind.NOBODY_OWNS, errorKind("seen by: { who: chair of case-panel }"));
     }
   }
 }

@@ -15,15 +15,15 @@ import org.candour.criteria.Value;
 import org.candour.framework.Constitution;
 import org.candour.framework.Framework;
 import org.candour.pathway.Owner;
-import org.candour.pathway.Shape;
 import org.candour.pathway.Step;
 import org.candour.pathway.TimeLimit;
+import org.candour.pathway.TimeLimitShape;
 import org.candour.quorum.QuorumNotSet;
 import org.candour.quorum.vote.VotingNotSet;
 import org.candour.rule.Enforcement;
 import org.candour.tenancy.PartnershipId;
-import org.candour.time.On;
-import org.candour.time.WindowReckoning;
+import org.candour.time.OnDate;
+import org.candour.time.WindowCalculation;
 import org.candour.time.WorkingCalendar;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -36,7 +36,7 @@ class PolicyTest {
   @Nested
   @DisplayName("Milton Keynes")
   class MiltonKeynes {
-    private final Framework framework = shipped("mk-together");
+    private final Framework framework = bundled("mk-together");
 
     @Test
     void counts_its_days_from_a_referral_on_2_march_2026() {
@@ -59,7 +59,7 @@ class PolicyTest {
     }
 
     @Test
-    void lets_nobody_extend_a_childs_rapid_review_and_the_panel_alone_an_adults() {
+    void allows_no_extension_of_a_childs_rapid_review_and_only_the_panel_to_extend_an_adults() {
       assertEquals(Optional.empty(), limit(framework, "MK-H-06").extension());
       List<Owner> by = limit(framework, "MK-H-07").extension().orElseThrow().by();
       assertEquals(List.of("Local Case Review Panel"), by.stream().map(Owner::name).toList());
@@ -96,7 +96,7 @@ class PolicyTest {
               .filter(
                   o ->
                       o.onlyWhen()
-                          .map(c -> c.judge(facts).answer() != org.candour.criteria.Answer.NO)
+                          .map(c -> c.evaluate(facts).answer() != org.candour.criteria.Answer.NO)
                           .orElse(true))
               .map(o -> o.id())
               .toList();
@@ -104,7 +104,7 @@ class PolicyTest {
     }
 
     @Test
-    void takes_a_disagreement_to_whoever_the_kind_of_case_names() {
+    void escalates_a_disagreement_according_to_the_kind_of_case() {
       assertEquals(
           "lsp",
           settles(
@@ -144,11 +144,12 @@ class PolicyTest {
   @Nested
   @DisplayName("Stockport")
   class Stockport {
-    private final Framework framework = shipped("stockport");
+    private final Framework framework = bundled("stockport");
 
     @Test
     void has_no_fixed_clock_at_all() {
-      assertTrue(limits(framework).stream().allMatch(l -> l.shape() instanceof Shape.SetByCase));
+      assertTrue(
+          limits(framework).stream().allMatch(l -> l.shape() instanceof TimeLimitShape.SetByCase));
     }
 
     @Test
@@ -174,7 +175,7 @@ class PolicyTest {
   @Nested
   @DisplayName("Kent")
   class Kent {
-    private final Framework framework = shipped("kent");
+    private final Framework framework = bundled("kent");
 
     @Test
     void counts_the_day_of_receipt_as_day_1_through_easter() {
@@ -210,7 +211,7 @@ class PolicyTest {
   @Nested
   @DisplayName("Dudley")
   class Dudley {
-    private final Framework framework = shipped("dudley");
+    private final Framework framework = bundled("dudley");
 
     @Test
     void scopes_within_2_working_days_and_has_returns_5_after_sending() {
@@ -231,7 +232,7 @@ class PolicyTest {
 
     @Test
     void lets_the_earlier_of_two_clocks_govern_what_goes_to_the_national_panel() {
-      Shape.Earliest both = (Shape.Earliest) limit(framework, "DU-H-05").shape();
+      TimeLimitShape.Earliest both = (TimeLimitShape.Earliest) limit(framework, "DU-H-05").shape();
       assertEquals(
           List.of(
               "2 working days", "15 working days (counting days on which the office is closed)"),
@@ -247,8 +248,8 @@ class PolicyTest {
     }
   }
 
-  private static Framework shipped(String id) {
-    return Catalogue.framework(new PartnershipId(id));
+  private static Framework bundled(String id) {
+    return BundledFrameworks.framework(new PartnershipId(id));
   }
 
   private static Constitution body(Framework framework, String id) {
@@ -275,13 +276,14 @@ class PolicyTest {
   }
 
   private static String due(Framework framework, String rule, String from) {
-    Shape.Within within = (Shape.Within) limit(framework, rule).shape();
-    return within.limit().from(new On(LocalDate.parse(from)), CALENDAR).day().toString();
+    TimeLimitShape.Within within = (TimeLimitShape.Within) limit(framework, rule).shape();
+    return within.limit().from(new OnDate(LocalDate.parse(from)), CALENDAR).day().toString();
   }
 
   private static String window(Framework framework, String rule, String from) {
-    Shape.Between between = (Shape.Between) limit(framework, rule).shape();
-    WindowReckoning reckoning = between.window().from(new On(LocalDate.parse(from)), CALENDAR);
+    TimeLimitShape.Between between = (TimeLimitShape.Between) limit(framework, rule).shape();
+    WindowCalculation reckoning =
+        between.window().from(new OnDate(LocalDate.parse(from)), CALENDAR);
     return reckoning.opens().day() + " to " + reckoning.closes().day();
   }
 }

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
-import org.candour.config.plain.Markdown;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.candour.config.plain.PlainPolicy;
+import org.candour.config.plain.PolicyMarkdownRenderer;
 import org.candour.framework.Framework;
 import org.candour.pathway.Owner;
-import org.candour.pathway.ReminderLadder;
+import org.candour.pathway.ReminderSchedule;
 import org.candour.pathway.Step;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -22,26 +22,26 @@ class RemindersTest {
       "reminders: { rule: NS-G-01, rungs: [{ working days before: 5 }, { working days after: 3,"
           + " tells: [director, chair of case-panel], of the agency that owes it: yes }] }\n";
 
-  private static Small saying(String reminders) {
-    return new Small(
-        Small.SOUND
+  private static SmallFramework withReminders(String reminders) {
+    return new SmallFramework(
+        SmallFramework.SOUND
             .replace("reviews:\n", reminders + "reviews:\n")
             .replace("chair: not set", "chair: { rule: NS-A-01, post: director }"));
   }
 
-  private static Framework read(Small text) {
-    assertEquals(List.of(), text.defects().stream().map(Defect::words).toList());
+  private static Framework read(SmallFramework text) {
+    assertEquals(List.of(), text.errors().stream().map(FrameworkError::describe).toList());
     return text.read().framework().orElseThrow();
   }
 
   @Test
   void where_it_says_nothing_they_come_two_days_before_and_one_after() {
-    assertEquals(ReminderLadder.usual(), read(saying("")).reminders());
+    assertEquals(ReminderSchedule.defaults(), read(withReminders("")).reminders());
   }
 
   @Test
-  void they_are_said_in_plain_words() {
-    String words = Markdown.of(PlainPolicy.of(read(saying(SAID))));
+  void they_are_described_in_plain_english() {
+    String words = PolicyMarkdownRenderer.of(PlainPolicy.of(read(withReminders(SAID))));
     assertTrue(words.contains("5 working days before the last day"), words);
     assertTrue(
         words.contains(
@@ -52,17 +52,18 @@ class RemindersTest {
 
   @Test
   void a_step_may_have_its_own() {
-    Small own =
-        Small.with(
+    SmallFramework own =
+        SmallFramework.with(
             "tells: ministry",
             "tells: ministry\n        reminders: { rule: NS-G-01, rungs: { working days before: 1 }"
                 + " }");
     Framework framework = read(own);
     assertEquals(
-        List.of(ReminderLadder.Reminder.before(1)),
+        List.of(ReminderSchedule.Reminder.before(1)),
         framework.reviews().get("appraisal").mails("notify").reminders().orElseThrow().reminders());
     assertTrue(
-        Markdown.of(PlainPolicy.of(framework)).contains("1 working day before the last day"));
+        PolicyMarkdownRenderer.of(PlainPolicy.of(framework))
+            .contains("1 working day before the last day"));
   }
 
   @Nested
@@ -76,32 +77,33 @@ class RemindersTest {
     }
 
     @Test
-    void where_nobody_can_be_told() {
+    void without_a_possible_recipient() {
       assertEquals(Kind.NOBODY_OWNS, kind(SAID.replace("[director,", "[ministry,")));
       assertEquals(Kind.NOBODY_OWNS, kind(SAID.replace("[director,", "[every agency,")));
       assertEquals(Kind.DANGLING, kind(SAID.replace("[director,", "[directr,")));
     }
 
     private static Kind kind(String reminders) {
-      List<Defect> all = saying(reminders).defects();
-      assertEquals(1, all.size(), () -> all.stream().map(Defect::words).toList().toString());
+      List<FrameworkError> all = withReminders(reminders).errors();
+      assertEquals(
+          1, all.size(), () -> all.stream().map(FrameworkError::describe).toList().toString());
       return all.get(0).kind();
     }
   }
 
   @Test
-  void whoever_referred_and_the_agencies_are_told_by_name_or_as_people_write_it() {
+  void the_referrer_and_the_agencies_can_be_named_by_keyword_or_in_plain_english() {
     for (String words : List.of("whoever referred", "the agency that referred")) {
-      assertEquals(new Owner.WhoeverReferred(words), told(words));
+      assertEquals(new Owner.WhoeverReferred(words), recipient(words));
     }
     for (String words : List.of("each involved agency", "the agencies involved")) {
-      assertEquals(new Owner.EachInvolvedAgency(words), told(words));
+      assertEquals(new Owner.EachInvolvedAgency(words), recipient(words));
     }
-    assertEquals(new Owner.Outside("the family"), told("the family"));
+    assertEquals(new Owner.Outside("the family"), recipient("the family"));
   }
 
-  private static Owner told(String whom) {
-    Framework framework = read(Small.with("tells: ministry", "tells: " + whom));
+  private static Owner recipient(String whom) {
+    Framework framework = read(SmallFramework.with("tells: ministry", "tells: " + whom));
     Step.Obligation step =
         (Step.Obligation) framework.reviews().get("appraisal").step("notify").orElseThrow();
     return step.tells().get(0);

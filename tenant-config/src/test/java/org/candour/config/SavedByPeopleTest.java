@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
-import org.candour.config.defect.Defects;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.candour.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -71,24 +71,24 @@ class SavedByPeopleTest {
   /** Word inserts non-breaking hyphens, which look like ordinary ones. */
   @Test
   void means_the_same_with_other_hyphens_in_every_name_of_a_whole_policy() {
-    for (PartnershipId one : Catalogue.partnerships()) {
-      String text = new String(Catalogue.text(one), StandardCharsets.UTF_8);
+    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
+      String text = new String(BundledFrameworks.text(partnership), StandardCharsets.UTF_8);
       String saved = text.replaceAll("(?<=[a-z])-(?=[a-z])", "\u2011");
       assertEquals(List.of(), read(saved).defects());
     }
   }
 
   @Test
-  void means_the_same_in_two_bytes_a_sign() {
+  void means_the_same_in_utf_16() {
     assertSame(("\uFEFF" + PLAIN).getBytes(StandardCharsets.UTF_16LE));
     assertSame(("\uFEFF" + PLAIN).getBytes(StandardCharsets.UTF_16BE));
     assertSame(PLAIN.getBytes(StandardCharsets.UTF_16LE));
   }
 
   @Test
-  void says_what_it_took_for_text_of_older_windows_programs() {
+  void reports_that_it_assumed_a_legacy_windows_encoding() {
     String priced = PLAIN.replace("name: Manager", "name: The “Café’s” £5 manager");
-    ReadFramework reading = read(priced.getBytes(WINDOWS));
+    FrameworkReadResult reading = read(priced.getBytes(WINDOWS));
     assertEquals(
         "The “Café’s” £5 manager", reading.framework().orElseThrow().posts().get("manager").name());
     assertEquals(List.of(Kind.OLD_WINDOWS), kinds(reading.warnings()));
@@ -99,7 +99,7 @@ class SavedByPeopleTest {
     String once = PLAIN.replace("name: Manager", "name: The council’s manager");
     for (int times = 0; times < 2; times++) {
       once = new String(once.getBytes(StandardCharsets.UTF_8), WINDOWS);
-      ReadFramework reading = read(once.getBytes(StandardCharsets.UTF_8));
+      FrameworkReadResult reading = read(once.getBytes(StandardCharsets.UTF_8));
       assertEquals(
           "The council’s manager", reading.framework().orElseThrow().posts().get("manager").name());
       assertEquals(List.of(Kind.GARBLED), kinds(reading.warnings()));
@@ -108,7 +108,7 @@ class SavedByPeopleTest {
 
   @Test
   void takes_a_sentence_with_a_colon_for_one_text_and_asks() {
-    ReadFramework reading =
+    FrameworkReadResult reading =
         read(PLAIN.replace("says: Cases are appraised.", "says: Cases are appraised: it's due."));
     assertEquals(
         "Cases are appraised: it's due.",
@@ -118,72 +118,78 @@ class SavedByPeopleTest {
 
   @Test
   void asks_about_a_text_that_ends_before_a_number_sign() {
-    ReadFramework reading = read(PLAIN.replace("name: Manager", "name: Manager #2"));
+    FrameworkReadResult reading = read(PLAIN.replace("name: Manager", "name: Manager #2"));
     assertEquals(List.of(Kind.CUT_BY_NOTE), kinds(reading.warnings()));
     assertEquals(List.of(), read(PLAIN.replace("name: Manager", "name: Manager # 2")).warnings());
   }
 
   static Stream<Arguments> refused() {
     return Stream.of(
-        told("name: Manager\n", "name: Manager\n\tis: x\n", "begins with a tab"),
-        told("name: Manager", "name = Manager", "There is no colon on this line"),
-        told(
+        expectedMessage("name: Manager\n", "name: Manager\n\tis: x\n", "begins with a tab"),
+        expectedMessage("name: Manager", "name = Manager", "There is no colon on this line"),
+        expectedMessage(
             "name: Manager\n",
             "name: A\n=======\n    name: B\n>>>>>>> theirs\n",
             "take out the marks"),
-        told("name: Manager", "name: *Manager*", "Put the text in quotation marks"),
-        told("one each.\"", "one each.", "The quotation mark that opens here is never closed"),
-        told("seats, one", "seats\", one", "more text behind the closing quotation mark"),
-        told("    name: Manager\n", "     name: Manager\n", "Begin it exactly below"),
-        told("2026-04-01", "1 April 2026", "Write “2026-04-01”"),
-        told("2026-04-01", "01/04/2026", "Write “2026-04-01”"),
-        told("7 and 13 working days", "7–13 working days", "Write “7 and 13 working days”"),
-        told("7 and 13", "seven to thirteen", "Write “7 and 13 working days”"),
-        told("within: 2 weeks", "within: two weeks", "Write “2 weeks”"),
-        told("between: 7 and 13 working days", "on: day 14", "between: day 14 and day 14"),
-        told("who: manager", "owner: manager", "Write “who” for this"),
-        told(
+        expectedMessage("name: Manager", "name: *Manager*", "Put the text in quotation marks"),
+        expectedMessage(
+            "one each.\"", "one each.", "The quotation mark that opens here is never closed"),
+        expectedMessage(
+            "seats, one", "seats\", one", "more text behind the closing quotation mark"),
+        expectedMessage("    name: Manager\n", "     name: Manager\n", "Begin it exactly below"),
+        expectedMessage("2026-04-01", "1 April 2026", "Write “2026-04-01”"),
+        expectedMessage("2026-04-01", "01/04/2026", "Write “2026-04-01”"),
+        expectedMessage(
+            "7 and 13 working days", "7–13 working days", "Write “7 and 13 working days”"),
+        expectedMessage("7 and 13", "seven to thirteen", "Write “7 and 13 working days”"),
+        expectedMessage("within: 2 weeks", "within: two weeks", "Write “2 weeks”"),
+        expectedMessage(
+            "between: 7 and 13 working days", "on: day 14", "between: day 14 and day 14"),
+        expectedMessage("who: manager", "owner: manager", "Write “who” for this"),
+        expectedMessage(
             "agency: force",
             "agency: manager",
             "that is a post. Name one of these: council, force"),
-        told(
+        expectedMessage(
             "{ name: Nothing,",
             "{ name: Nothing, or so,",
             "Put the whole text that has the comma in quotation marks"),
-        told("  manager:", "  Duty manager:", "Write “duty-manager”"),
-        told("Manager", "Man\uFFFDger", "Write the word again"));
+        expectedMessage("  manager:", "  Duty manager:", "Write “duty-manager”"),
+        expectedMessage("Manager", "Man\uFFFDger", "Write the word again"));
   }
 
   @ParameterizedTest(name = "{1}")
   @MethodSource("refused")
-  void names_what_would_mend(String plain, String saved, String told) {
+  void suggests_a_fix(String plain, String saved, String told) {
     assertTrue(PLAIN.contains(plain), plain);
-    List<Defect> defects = read(PLAIN.replaceFirst(Pattern.quote(plain), saved)).defects();
+    List<FrameworkError> defects = read(PLAIN.replaceFirst(Pattern.quote(plain), saved)).defects();
     assertTrue(
-        !defects.isEmpty() && defects.get(0).words().contains(told),
-        () -> defects.stream().map(Defect::words).toList().toString());
+        !defects.isEmpty() && defects.get(0).describe().contains(told),
+        () -> defects.stream().map(FrameworkError::describe).toList().toString());
   }
 
   @Test
   void stores_what_it_read() {
-    CleanText clean =
-        CleanText.of(capitals(PLAIN).getBytes(StandardCharsets.UTF_8), new Defects()).orElseThrow();
+    NormalisedDocument clean =
+        NormalisedDocument.of(
+                capitals(PLAIN).getBytes(StandardCharsets.UTF_8), new ErrorCollector())
+            .orElseThrow();
     assertEquals(PLAIN, clean.text());
   }
 
   @Test
-  void leaves_what_is_written_as_the_language_has_it() {
-    for (var partnership : Catalogue.partnerships()) {
-      byte[] text = Catalogue.text(partnership);
-      Defects defects = new Defects();
-      CleanText clean = CleanText.of(text, defects).orElseThrow();
+  void leaves_canonical_text_unchanged() {
+    for (var partnership : BundledFrameworks.partnerships()) {
+      byte[] text = BundledFrameworks.text(partnership);
+      ErrorCollector defects = new ErrorCollector();
+      NormalisedDocument clean = NormalisedDocument.of(text, defects).orElseThrow();
       assertEquals(new String(text, StandardCharsets.UTF_8), clean.text());
       assertEquals(List.of(), defects.warnings());
     }
   }
 
   @Test
-  void says_which_sign_cannot_be_kept() {
+  void names_the_character_that_cannot_be_stored() {
     assertEquals(List.of(Kind.LOST_SIGN), kinds(read(PLAIN.replace("Man", "M\uFFFDn")).defects()));
     assertEquals(
         List.of(Kind.CUT_BY_COMMA),
@@ -191,9 +197,9 @@ class SavedByPeopleTest {
   }
 
   private static void assertSame(byte[] saved) {
-    ReadFramework reading = read(saved);
-    assertEquals(List.of(), reading.defects().stream().map(Defect::words).toList());
-    assertEquals(List.of(), reading.warnings().stream().map(Defect::words).toList());
+    FrameworkReadResult reading = read(saved);
+    assertEquals(List.of(), reading.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(List.of(), reading.warnings().stream().map(FrameworkError::describe).toList());
     assertEquals(read(PLAIN).framework(), reading.framework());
   }
 
@@ -208,19 +214,19 @@ class SavedByPeopleTest {
     return Arguments.of(how, way);
   }
 
-  private static Arguments told(String plain, String saved, String told) {
+  private static Arguments expectedMessage(String plain, String saved, String told) {
     return Arguments.of(plain, saved, told);
   }
 
-  private static List<Kind> kinds(List<Defect> defects) {
-    return defects.stream().map(Defect::kind).distinct().toList();
+  private static List<Kind> kinds(List<FrameworkError> defects) {
+    return defects.stream().map(FrameworkError::kind).distinct().toList();
   }
 
-  private static ReadFramework read(String text) {
+  private static FrameworkReadResult read(String text) {
     return read(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static ReadFramework read(byte[] saved) {
+  private static FrameworkReadResult read(byte[] saved) {
     return new FrameworkReader().read(saved);
   }
 

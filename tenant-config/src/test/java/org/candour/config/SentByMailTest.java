@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
-import org.candour.config.defect.Defects;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,60 +21,61 @@ class SentByMailTest {
           + " what they know of the child, of the family and of those who live there.";
 
   private static String with(String says) {
-    return Small.SOUND.replace("says: Cases are appraised.", "says: " + says);
+    return SmallFramework.SOUND.replace("says: Cases are appraised.", "says: " + says);
   }
 
   /** Hard-wraps the text as email clients do, continuing each line in the first column. */
-  private static String broken(String text, int width) {
+  private static String wrapped(String text, int width) {
     return text.lines()
             .map(line -> line.replaceAll("(.{1," + width + "})(?: +|$)", "$1\n").stripTrailing())
             .collect(Collectors.joining("\n"))
         + "\n";
   }
 
-  private static ReadFramework read(String text) {
+  private static FrameworkReadResult read(String text) {
     return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static List<Kind> kinds(List<Defect> defects) {
-    return defects.stream().map(Defect::kind).distinct().toList();
+  private static List<Kind> kinds(List<FrameworkError> defects) {
+    return defects.stream().map(FrameworkError::kind).distinct().toList();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {66, 72, 76, 78})
-  void has_its_lines_whole_again_and_that_is_said(int width) {
-    String sent = broken(with(LONG), width);
+  void has_its_lines_rejoined_with_a_notice(int width) {
+    String sent = wrapped(with(LONG), width);
     assertTrue(sent.lines().count() > with(LONG).lines().count(), sent);
-    ReadFramework read = read(sent);
-    assertEquals(List.of(), read.defects().stream().map(Defect::words).toList());
+    FrameworkReadResult read = read(sent);
+    assertEquals(List.of(), read.defects().stream().map(FrameworkError::describe).toList());
     assertEquals(read(with(LONG)).framework(), read.framework());
     assertTrue(kinds(read.warnings()).contains(Kind.BROKEN_LINES));
   }
 
   @Test
-  void has_them_also_where_a_text_has_a_colon_or_is_a_note() {
+  void is_rejoined_even_if_a_text_has_a_colon_or_is_a_note() {
     String colon = LONG.replace("within one", "at once: within one").replace("family", "child's");
     String quoted = "'" + colon.replace("'", "''") + "'";
     String note = "# " + LONG + "\n";
-    ReadFramework read = read(broken(note + with(colon), 76));
-    assertEquals(List.of(), read.defects().stream().map(Defect::words).toList());
+    FrameworkReadResult read = read(wrapped(note + with(colon), 76));
+    assertEquals(List.of(), read.defects().stream().map(FrameworkError::describe).toList());
     assertEquals(read(with(quoted)).framework(), read.framework());
   }
 
   @Test
-  void keeps_every_line_where_it_was_so_that_defects_have_their_place() {
-    String sent = broken(with(LONG), 76);
-    CleanText clean =
-        CleanText.of(sent.getBytes(StandardCharsets.UTF_8), new Defects()).orElseThrow();
+  void keeps_its_line_numbers_so_that_errors_are_located_correctly() {
+    String sent = wrapped(with(LONG), 76);
+    NormalisedDocument clean =
+        NormalisedDocument.of(sent.getBytes(StandardCharsets.UTF_8), new ErrorCollector())
+            .orElseThrow();
     assertEquals(sent.lines().count(), clean.text().lines().count());
   }
 
   @Test
-  void reads_the_same_for_each_framework_that_ships() {
-    for (var partnership : Catalogue.partnerships()) {
-      String text = new String(Catalogue.text(partnership), StandardCharsets.UTF_8);
-      ReadFramework read = read(broken(text, 76));
-      assertEquals(List.of(), read.defects().stream().map(Defect::words).toList());
+  void reads_the_same_for_each_bundled_framework() {
+    for (var partnership : BundledFrameworks.partnerships()) {
+      String text = new String(BundledFrameworks.text(partnership), StandardCharsets.UTF_8);
+      FrameworkReadResult read = read(wrapped(text, 76));
+      assertEquals(List.of(), read.defects().stream().map(FrameworkError::describe).toList());
       assertEquals(read(text).framework(), read.framework());
     }
   }
@@ -83,8 +84,8 @@ class SentByMailTest {
   void names_the_cause_where_it_cannot_be_sure() {
     String sent = with(LONG).replace("of them what they", "of them\nwhat they");
     assertTrue(sent.lines().anyMatch(line -> line.startsWith("what they")), sent);
-    Defect defect = read(sent).defects().get(0);
-    assertTrue(defect.words().contains("a mail program may have broken it"), defect.words());
+    FrameworkError defect = read(sent).defects().get(0);
+    assertTrue(defect.describe().contains("a mail program may have broken it"), defect.describe());
     assertTrue(sent.lines().toList().get(defect.place().line() - 1).startsWith("what they"));
   }
 
@@ -92,16 +93,17 @@ class SentByMailTest {
   @ValueSource(strings = {"", " "})
   void names_the_cause_where_the_lines_have_lost_their_indentation(String left) {
     String lines = SavedByPeopleTest.plain().replaceAll("(?m)^ +", left);
-    List<Defect> defects = read(lines).defects();
+    List<FrameworkError> defects = read(lines).defects();
     assertEquals(1, defects.size());
     assertTrue(
-        defects.get(0).words().contains("lines have lost their indentation"),
-        defects.get(0).words());
+        defects.get(0).describe().contains("lines have lost their indentation"),
+        defects.get(0).describe());
   }
 
   @Test
-  void is_not_taken_for_one_where_a_key_is_there_twice() {
-    Defect defect = Small.with("version: 4\n", "version: 4\nname: North\n").defects().get(0);
+  void is_not_assumed_for_a_duplicate_key() {
+    FrameworkError defect =
+        SmallFramework.with("version: 4\n", "version: 4\nname: North\n").errors().get(0);
     assertEquals(Kind.KEY_TWICE, defect.kind());
   }
 }

@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.casework.request.FirstVersion;
 import org.candour.casework.request.PolicyTemplate;
+import org.candour.casework.request.TemplateParameters;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.Defect;
-import org.candour.config.example.Result;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.example.ExampleResult;
 import org.candour.config.plain.PlainPolicy;
 import org.candour.framework.Framework;
 import org.candour.rule.Enforcement;
@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A template for a new partnership")
 class TemplateCatalogueTest {
-  private static final FirstVersion NEW =
-      new FirstVersion(
+  private static final TemplateParameters NEW =
+      new TemplateParameters(
           new PartnershipId("ashmere"),
           "Ashmere \"Safe\": Children #1 \\ Co",
           "england-and-wales",
@@ -37,23 +37,25 @@ class TemplateCatalogueTest {
     return TemplateCatalogue.all().stream();
   }
 
-  private static ReadFramework read(PolicyTemplate template) {
+  private static FrameworkReadResult read(PolicyTemplate template) {
     return read(template, NEW);
   }
 
-  private static ReadFramework read(PolicyTemplate template, FirstVersion its) {
+  private static FrameworkReadResult read(
+      PolicyTemplate template, TemplateParameters templateParameters) {
     return new FrameworkReader()
         .read(
-            TemplateCatalogue.begun(template.id(), its).getBytes(StandardCharsets.UTF_8),
-            Posted.to(its.partnership(), its.from()));
+            TemplateCatalogue.firstVersionText(template.id(), templateParameters)
+                .getBytes(StandardCharsets.UTF_8),
+            UploadContext.to(templateParameters.partnership(), templateParameters.from()));
   }
 
   @ParameterizedTest
   @MethodSource("templates")
-  void becomes_the_partnerships_own_without_a_defect_or_a_warning(PolicyTemplate template) {
-    ReadFramework reading = read(template);
-    assertEquals(List.of(), reading.defects().stream().map(Defect::words).toList());
-    assertEquals(List.of(), reading.warnings().stream().map(Defect::words).toList());
+  void becomes_the_partnerships_own_without_an_error_or_a_warning(PolicyTemplate template) {
+    FrameworkReadResult reading = read(template);
+    assertEquals(List.of(), reading.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(List.of(), reading.warnings().stream().map(FrameworkError::describe).toList());
     Framework framework = reading.framework().orElseThrow();
     assertEquals(NEW.name(), framework.name());
     assertEquals(NEW.partnership(), framework.partnership());
@@ -63,26 +65,34 @@ class TemplateCatalogueTest {
 
   static Stream<Arguments> templatesInRegions() {
     return templates()
-        .flatMap(one -> BankHolidays.regions().stream().map(region -> Arguments.of(one, region)));
+        .flatMap(
+            policyTemplate ->
+                BankHolidays.regions().stream()
+                    .map(region -> Arguments.of(policyTemplate, region)));
   }
 
   @ParameterizedTest
   @MethodSource("templatesInRegions")
-  void comes_to_what_its_examples_say_in_every_region(PolicyTemplate template, String region) {
-    FirstVersion its = new FirstVersion(NEW.partnership(), NEW.name(), region, NEW.from());
-    Framework framework = read(template, its).framework().orElseThrow();
+  void passes_its_examples_in_every_region(PolicyTemplate template, String region) {
+    TemplateParameters templateParameters =
+        new TemplateParameters(NEW.partnership(), NEW.name(), region, NEW.from());
+    Framework framework = read(template, templateParameters).framework().orElseThrow();
     assertEquals(region, framework.bankHolidays());
-    ReadFramework examples =
+    FrameworkReadResult examples =
         new FrameworkReader()
             .examples(
                 framework,
-                TemplateCatalogue.examples(template.id(), its).getBytes(StandardCharsets.UTF_8));
-    assertEquals(List.of(), examples.defects().stream().map(Defect::words).toList());
-    List<Result> played = examples.examples().run(framework, BankHolidays.of(region));
+                TemplateCatalogue.examples(template.id(), templateParameters)
+                    .getBytes(StandardCharsets.UTF_8));
+    assertEquals(List.of(), examples.defects().stream().map(FrameworkError::describe).toList());
+    List<ExampleResult> played = examples.examples().run(framework, BankHolidays.of(region));
     assertTrue(played.size() > 10);
     assertEquals(
         List.of(),
-        played.stream().filter(r -> !r.differences().isEmpty()).map(Result::words).toList());
+        played.stream()
+            .filter(r -> !r.differences().isEmpty())
+            .map(ExampleResult::summary)
+            .toList());
   }
 
   /**
@@ -91,7 +101,7 @@ class TemplateCatalogueTest {
    */
   @ParameterizedTest
   @MethodSource("templates")
-  void refuses_by_no_rule_that_is_a_reading(PolicyTemplate template) {
+  void never_refuses_by_a_rule_that_is_an_interpretation(PolicyTemplate template) {
     assertEquals(
         List.of(),
         template.framework().rules().values().stream()

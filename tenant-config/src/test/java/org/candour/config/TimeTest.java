@@ -8,14 +8,14 @@ import java.time.MonthDay;
 import java.util.List;
 import java.util.Optional;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
-import org.candour.pathway.Anchor;
-import org.candour.pathway.Shape;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.pathway.DeadlineAnchor;
 import org.candour.pathway.TimeLimit;
-import org.candour.time.Barred;
+import org.candour.pathway.TimeLimitShape;
+import org.candour.time.BlackoutDays;
 import org.candour.time.Months;
-import org.candour.time.On;
+import org.candour.time.OnDate;
 import org.candour.time.Recurrence;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -27,16 +27,16 @@ class TimeTest {
       "within: 5 working days\n        of: aware\n        closed office days count: yes\n";
   private static final String BEGUN = "rule: NS-G-01, within: 2 weeks, of: meet }";
 
-  private static Small notified(String limit) {
-    return Small.with(NOTIFIED, limit + "\n");
+  private static SmallFramework notified(String limit) {
+    return SmallFramework.with(NOTIFIED, limit + "\n");
   }
 
-  private static Small begun(String limit) {
-    return Small.with(BEGUN, "rule: NS-G-01, " + limit + " }");
+  private static SmallFramework begun(String limit) {
+    return SmallFramework.with(BEGUN, "rule: NS-G-01, " + limit + " }");
   }
 
-  private static List<TimeLimit> limits(Small small, String step) {
-    assertEquals(List.of(), small.defects().stream().map(Defect::words).toList());
+  private static List<TimeLimit> limits(SmallFramework small, String step) {
+    assertEquals(List.of(), small.errors().stream().map(FrameworkError::describe).toList());
     return small
         .read()
         .framework()
@@ -48,24 +48,26 @@ class TimeTest {
         .limits();
   }
 
-  private static Shape shape(Small small, String step) {
+  private static TimeLimitShape shape(SmallFramework small, String step) {
     return limits(small, step).get(0).shape();
   }
 
-  private static Kind defect(Small small) {
-    List<Defect> all = small.defects();
-    assertEquals(1, all.size(), () -> all.stream().map(Defect::words).toList().toString());
+  private static Kind errorKind(SmallFramework small) {
+    List<FrameworkError> all = small.errors();
+    assertEquals(
+        1, all.size(), () -> all.stream().map(FrameworkError::describe).toList().toString());
     return all.get(0).kind();
   }
 
   @Nested
   class An_amount {
     private String due(String amount, String from) {
-      Shape.Within within =
-          (Shape.Within) shape(notified("within: " + amount + "\n        of: aware"), "notify");
+      TimeLimitShape.Within within =
+          (TimeLimitShape.Within)
+              shape(notified("within: " + amount + "\n        of: aware"), "notify");
       return within
           .limit()
-          .from(new On(LocalDate.parse(from)), BankHolidays.of("england-and-wales"))
+          .from(new OnDate(LocalDate.parse(from)), BankHolidays.of("england-and-wales"))
           .words();
     }
 
@@ -84,12 +86,13 @@ class TimeTest {
     }
 
     @Test
-    void of_hours_or_of_a_month_that_is_none_is_refused() {
+    void that_skips_a_month_is_refused_for_hours_or_an_unknown_month() {
       assertEquals(
           Kind.BAD_VALUE,
-          defect(notified("within: 24 hours leaving out August\n        of: aware")));
+          errorKind(notified("within: 24 hours leaving out August\n        of: aware")));
       assertEquals(
-          Kind.BAD_VALUE, defect(notified("within: 8 weeks leaving out Augst\n        of: aware")));
+          Kind.BAD_VALUE,
+          errorKind(notified("within: 8 weeks leaving out Augst\n        of: aware")));
     }
   }
 
@@ -97,19 +100,20 @@ class TimeTest {
   class A_limit_before_another_event {
     @Test
     void means_a_step_as_it_is_planned() {
-      Shape.Ahead ahead =
-          (Shape.Ahead)
+      TimeLimitShape.Ahead ahead =
+          (TimeLimitShape.Ahead)
               shape(notified("at least: 7 working days\n        before: begin"), "notify");
 
       assertEquals(
-          new Anchor.StepPlanned("begin", "the day planned for “Review begun”"), ahead.anchor());
+          new DeadlineAnchor.StepPlanned("begin", "the day planned for “Review begun”"),
+          ahead.anchor());
       assertEquals("7 working days", ahead.gap().gap().words());
     }
 
     @Test
     void may_be_a_bodys_next_meeting_and_one_of_several_clocks() {
-      Shape.Earliest earliest =
-          (Shape.Earliest)
+      TimeLimitShape.Earliest earliest =
+          (TimeLimitShape.Earliest)
               shape(
                   notified(
                       "earliest of: [{ within: 3 weeks, of: aware }, { at least: 5 working days,"
@@ -127,20 +131,21 @@ class TimeTest {
 
     @Test
     void is_never_of_a_step_that_it_waits_for() {
-      assertEquals(Kind.ANCHOR_NEVER_GIVES, defect(begun("at least: 1 week, before: notify")));
-      assertEquals(Kind.ANCHOR_NEVER_GIVES, defect(begun("at least: 1 week, before: begin")));
+      assertEquals(Kind.ANCHOR_NEVER_GIVES, errorKind(begun("at least: 1 week, before: notify")));
+      assertEquals(Kind.ANCHOR_NEVER_GIVES, errorKind(begun("at least: 1 week, before: begin")));
     }
 
     @Test
     void is_not_in_hours_and_not_of_a_body_or_step_that_is_not_there() {
-      assertEquals(Kind.BAD_VALUE, defect(notified("at least: 24 hours\n        before: begin")));
-      assertEquals(Kind.DANGLING, defect(notified("at least: 1 week\n        before: begn")));
-      assertEquals(Kind.DANGLING, defect(begun("within: 1 week, of: next meeting of panel")));
+      assertEquals(
+          Kind.BAD_VALUE, errorKind(notified("at least: 24 hours\n        before: begin")));
+      assertEquals(Kind.DANGLING, errorKind(notified("at least: 1 week\n        before: begn")));
+      assertEquals(Kind.DANGLING, errorKind(begun("within: 1 week, of: next meeting of panel")));
     }
 
     @Test
     void says_before_what() {
-      assertEquals(Kind.MISSING, defect(notified("at least: 1 week")));
+      assertEquals(Kind.MISSING, errorKind(notified("at least: 1 week")));
     }
   }
 
@@ -149,62 +154,66 @@ class TimeTest {
     @Test
     void is_a_plan_only_where_it_says_so() {
       assertEquals(
-          new Anchor.StepPlanned("meet", "the day planned for “What next”"),
-          ((Shape.Within) shape(begun("within: 1 week, of: planned meet"), "begin")).anchor());
+          new DeadlineAnchor.StepPlanned("meet", "the day planned for “What next”"),
+          ((TimeLimitShape.Within) shape(begun("within: 1 week, of: planned meet"), "begin"))
+              .anchor());
     }
 
     @Test
     void is_the_first_or_the_last_of_several_events() {
-      Shape.Within first =
-          (Shape.Within)
+      TimeLimitShape.Within first =
+          (TimeLimitShape.Within)
               shape(begun("within: 1 week, of: { first of: [aware, referral] }"), "begin");
-      assertTrue(first.anchor() instanceof Anchor.FirstOf);
-      Shape.Within last =
-          (Shape.Within) shape(begun("within: 1 week, of: { last of: [meet, agree] }"), "begin");
-      assertTrue(last.anchor() instanceof Anchor.LastOf);
+      assertTrue(first.anchor() instanceof DeadlineAnchor.FirstOf);
+      TimeLimitShape.Within last =
+          (TimeLimitShape.Within)
+              shape(begun("within: 1 week, of: { last of: [meet, agree] }"), "begin");
+      assertTrue(last.anchor() instanceof DeadlineAnchor.LastOf);
     }
 
     @Test
-    void is_looked_at_event_by_event() {
+    void is_validated_event_by_event() {
       assertEquals(
           Kind.ANCHOR_NEVER_GIVES,
-          defect(begun("within: 1 week, of: { first of: [begin, referral] }")));
+          errorKind(begun("within: 1 week, of: { first of: [begin, referral] }")));
       assertEquals(
           Kind.ANCHOR_NEVER_GIVES,
-          defect(begun("within: 1 week, of: { first of: [harmed, referral] }")));
-      assertEquals(Kind.NO_PARTS, defect(begun("within: 1 week, of: { first of: [] }")));
+          errorKind(begun("within: 1 week, of: { first of: [harmed, referral] }")));
+      assertEquals(Kind.NO_PARTS, errorKind(begun("within: 1 week, of: { first of: [] }")));
     }
   }
 
   @Nested
-  class Days_on_which_it_may_not_be {
+  class Blackout_days {
     @Test
     void are_near_an_event_or_between_two_days_of_the_year() {
-      Shape.NotNear near =
-          (Shape.NotNear) shape(begun("not within: 5 working days, of: aware"), "begin");
+      TimeLimitShape.NotNear near =
+          (TimeLimitShape.NotNear) shape(begun("not within: 5 working days, of: aware"), "begin");
       assertEquals("5 working days", near.gap().words());
-      Shape.NotBetween between =
-          (Shape.NotBetween) shape(begun("not between: 20 December and 2 January"), "begin");
-      assertEquals(new Barred.EachYear(MonthDay.of(12, 20), MonthDay.of(1, 2)), between.days());
+      TimeLimitShape.NotBetween between =
+          (TimeLimitShape.NotBetween)
+              shape(begun("not between: 20 December and 2 January"), "begin");
+      assertEquals(
+          new BlackoutDays.EachYear(MonthDay.of(12, 20), MonthDay.of(1, 2)), between.days());
     }
 
     @Test
-    void are_days_that_there_are() {
-      assertEquals(Kind.NO_SUCH_DAY, defect(begun("not between: 20 December and 32 January")));
-      assertEquals(Kind.BAD_VALUE, defect(begun("not between: Christmas")));
-      assertEquals(Kind.NO_SUCH_DAY, defect(begun("not between: 30 February and 2 March")));
-      assertEquals(Kind.BAD_VALUE, defect(begun("not within: 5 hours, of: aware")));
+    void must_be_valid_dates() {
+      assertEquals(Kind.NO_SUCH_DAY, errorKind(begun("not between: 20 December and 32 January")));
+      assertEquals(Kind.BAD_VALUE, errorKind(begun("not between: Christmas")));
+      assertEquals(Kind.NO_SUCH_DAY, errorKind(begun("not between: 30 February and 2 March")));
+      assertEquals(Kind.BAD_VALUE, errorKind(begun("not within: 5 hours, of: aware")));
     }
   }
 
   @Nested
-  class What_comes_round {
+  class A_recurrence {
     @Test
-    void is_so_often_from_an_event_until_a_step() {
+    void repeats_from_an_event_until_a_step() {
       assertEquals(
-          new Shape.Again(
+          new TimeLimitShape.Again(
               new Recurrence(new Months(3, false), false),
-              new Anchor.Referral("the referral was received"),
+              new DeadlineAnchor.Referral("the referral was received"),
               Optional.of("begin")),
           shape(
               notified("every: quarter\n        of: referral\n        until: begin")
@@ -214,43 +223,44 @@ class TimeTest {
 
     @Test
     void may_be_counted_from_the_last_time() {
-      Shape.Again again =
-          (Shape.Again)
+      TimeLimitShape.Again again =
+          (TimeLimitShape.Again)
               shape(begun("every: 18 months, of: meet, from the last time: yes"), "begin");
       assertEquals("every 18 months from when it was last done", again.recurrence().words());
     }
 
     @Test
-    void is_no_hours_and_no_half_months() {
-      assertEquals(Kind.BAD_VALUE, defect(begun("every: 24 hours, of: meet")));
-      assertEquals(Kind.BAD_VALUE, defect(begun("every: 1.5 months, of: meet")));
+    void cannot_be_in_hours_or_half_months() {
+      assertEquals(Kind.BAD_VALUE, errorKind(begun("every: 24 hours, of: meet")));
+      assertEquals(Kind.BAD_VALUE, errorKind(begun("every: 1.5 months, of: meet")));
     }
 
     @Test
     void without_end_has_nothing_after_it() {
-      Small endless = notified("every: month\n        of: referral");
+      SmallFramework endless = notified("every: month\n        of: referral");
 
-      assertTrue(endless.defects().stream().allMatch(d -> d.kind() == Kind.UNREACHABLE));
+      assertTrue(endless.errors().stream().allMatch(d -> d.kind() == Kind.UNREACHABLE));
       assertEquals(
-          "“Ministry told” comes round without end", endless.defects().get(0).arguments().get(1));
+          "“Ministry told” comes round without end", endless.errors().get(0).arguments().get(1));
     }
 
     @Test
     void does_not_end_with_what_waits_for_its_end() {
-      Small circle = notified("every: month\n        of: referral\n        until: meet");
+      SmallFramework circle = notified("every: month\n        of: referral\n        until: meet");
 
-      assertTrue(circle.defects().stream().anyMatch(d -> d.kind() == Kind.UNREACHABLE));
+      assertTrue(circle.errors().stream().anyMatch(d -> d.kind() == Kind.UNREACHABLE));
     }
 
     @Test
-    void is_no_decision_and_not_each_agencys_and_ends_with_another_step() {
-      assertEquals(
-          Kind.NOT_TOGETHER, defect(Small.with("between: 7 and 13 working days", "every: month")));
-      assertEquals(Kind.NOT_TOGETHER, defect(begun("every: month, of: meet, until: begin")));
+    void cannot_be_a_decision_or_per_agency_and_must_end_with_another_step() {
       assertEquals(
           Kind.NOT_TOGETHER,
-          defect(
-              new Small(
+          errorKind(SmallFramework.with("between: 7 and 13 working days", "every: month")));
+      assertEquals(Kind.NOT_TOGETHER, errorKind(begun("every: month, of: meet, until: begin")));
+      assertEquals(
+          Kind.NOT_TOGETHER,
+          errorKind(
+              new SmallFramework(
                   begun("every: month, of: meet")
                       .text()
                       .replace("who: manager", "who: each involved agency"))));
@@ -260,41 +270,41 @@ class TimeTest {
   @Nested
   class A_target_beside_a_limit {
     @Test
-    void is_an_aim_of_its_own_and_comes_after_all_limits() {
+    void is_a_separate_target_listed_after_all_limits() {
       List<TimeLimit> limits = limits(begun("target: 6 weeks, within: 8 weeks, of: meet"), "begin");
 
       assertEquals(List.of(false, true), limits.stream().map(TimeLimit::target).toList());
       assertEquals(
           List.of("8 weeks", "6 weeks"),
-          limits.stream().map(l -> ((Shape.Within) l.shape()).limit().words()).toList());
+          limits.stream().map(l -> ((TimeLimitShape.Within) l.shape()).limit().words()).toList());
     }
 
     @Test
     void is_not_later_than_the_limit() {
       assertEquals(
-          Kind.TARGET_TOO_LATE, defect(begun("target: 8 weeks, within: 6 weeks, of: meet")));
+          Kind.TARGET_TOO_LATE, errorKind(begun("target: 8 weeks, within: 6 weeks, of: meet")));
     }
 
     @Test
-    void that_counts_from_what_never_happens_is_one_defect() {
+    void that_counts_from_what_never_happens_is_one_error() {
       assertEquals(
-          Kind.ANCHOR_NEVER_GIVES, defect(begun("target: 1 week, within: 2 weeks, of: begin")));
+          Kind.ANCHOR_NEVER_GIVES, errorKind(begun("target: 1 week, within: 2 weeks, of: begin")));
     }
 
     @Test
     void is_yes_or_no_where_there_is_no_single_amount() {
       assertEquals(
           Kind.NOT_TOGETHER,
-          defect(begun("target: 1 week, between: 1 week and 2 weeks, of: meet")));
+          errorKind(begun("target: 1 week, between: 1 week and 2 weeks, of: meet")));
     }
   }
 
   @Nested
-  class More_time {
+  class An_extension {
     private static final String LIMIT = "within: 2 weeks, of: meet, extension: ";
 
     @Test
-    void has_a_most_and_beyond_it_somebody_else() {
+    void has_a_maximum_and_another_authority_beyond_it() {
       TimeLimit.Extension extension =
           limits(
                   begun(
@@ -309,23 +319,23 @@ class TimeTest {
       assertEquals(
           List.of("Case Panel up to 10 working days", "Director up to 20 working days"),
           extension
-              .inTurn()
+              .chain()
               .map(e -> e.who() + " up to " + e.upTo().orElseThrow().words())
               .toList());
     }
 
     @Test
-    void goes_up_and_nobody_is_asked_who_may_not_give_more() {
+    void has_tiers_that_each_allow_more_time() {
       assertEquals(
           Kind.NEVER_NEEDED,
-          defect(
+          errorKind(
               begun(
                   LIMIT
                       + "[{ by: case-panel, rule: NS-G-01, up to: 3 weeks }, { by: director, rule:"
                       + " NS-G-01, up to: 2 weeks }]")));
       assertEquals(
           Kind.NEVER_NEEDED,
-          defect(
+          errorKind(
               begun(
                   LIMIT
                       + "[{ by: case-panel, rule: NS-G-01 }, { by: director, rule: NS-G-01, up to:"
@@ -333,24 +343,25 @@ class TimeTest {
     }
 
     @Test
-    void of_a_day_set_case_by_case_has_no_most() {
+    void of_a_day_set_case_by_case_has_no_maximum() {
       assertEquals(
           Kind.NOT_TOGETHER,
-          defect(
+          errorKind(
               begun(
                   "set by case: The panel says., extension: [{ by: director, rule: NS-G-01, up to:"
                       + " 2 weeks }]")));
     }
 
     @Test
-    void is_given_by_somebody() {
-      assertEquals(Kind.MISSING, defect(begun(LIMIT + "[{ rule: NS-G-01, up to: 2 weeks }]")));
-      assertEquals(Kind.NO_PARTS, defect(begun(LIMIT + "[]")));
+    void must_name_who_grants_it() {
+      assertEquals(Kind.MISSING, errorKind(begun(LIMIT + "[{ rule: NS-G-01, up to: 2 weeks }]")));
+      assertEquals(Kind.NO_PARTS, errorKind(begun(LIMIT + "[]")));
     }
   }
 
   @Test
   void a_limit_has_one_shape() {
-    assertEquals(Kind.UNKNOWN_KEY, defect(begun("within: 1 week, not before: 1 week, of: meet")));
+    assertEquals(
+        Kind.UNKNOWN_KEY, errorKind(begun("within: 1 week, not before: 1 week, of: meet")));
   }
 }

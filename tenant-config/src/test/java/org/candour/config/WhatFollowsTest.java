@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.candour.config.defect.Defect;
-import org.candour.config.defect.Defect.Kind;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -24,50 +24,54 @@ class WhatFollowsTest {
     void names_an_option_of_that_decision() {
       assertEquals(
           List.of(),
-          Small.with(YES, YES.replace("goes on", "goes on, decides instead: none")).defects());
+          SmallFramework.with(YES, YES.replace("goes on", "goes on, decides instead: none"))
+              .errors());
       assertEquals(
           Kind.DANGLING,
-          Small.with(YES, YES.replace("goes on", "goes on, decides instead: nothing"))
-              .onlyDefect());
+          SmallFramework.with(YES, YES.replace("goes on", "goes on, decides instead: nothing"))
+              .onlyErrorKind());
     }
 
     @Test
     void does_not_send_it_back_as_well() {
       assertEquals(
           Kind.NOT_TOGETHER,
-          Small.with(NO, NO.replace("goes back", "goes back, decides instead: none")).onlyDefect());
+          SmallFramework.with(NO, NO.replace("goes back", "goes back, decides instead: none"))
+              .onlyErrorKind());
     }
 
     @Test
     void does_not_do_so_by_silence() {
-      Small silent =
-          new Small(
-              Small.with(YES, YES.replace("goes on", "goes on, decides instead: none"))
+      SmallFramework silent =
+          new SmallFramework(
+              SmallFramework.with(YES, YES.replace("goes on", "goes on, decides instead: none"))
                   .text()
                   .replace("silence means: waits", "silence means: agrees"));
-      assertEquals(Kind.NOT_TOGETHER, silent.onlyDefect());
+      assertEquals(Kind.NOT_TOGETHER, silent.onlyErrorKind());
     }
   }
 
   @Test
-  void only_what_goes_back_leaves_a_rest_that_stands() {
+  void only_an_outcome_that_returns_a_decision_may_leave_part_of_it_valid() {
     assertEquals(
         List.of(),
-        Small.with(NO, NO.replace("goes back", "goes back, the rest stands: yes")).defects());
+        SmallFramework.with(NO, NO.replace("goes back", "goes back, the rest stands: yes"))
+            .errors());
     assertEquals(
         Kind.NOT_TOGETHER,
-        Small.with(YES, YES.replace("goes on", "goes on, the rest stands: yes")).onlyDefect());
+        SmallFramework.with(YES, YES.replace("goes on", "goes on, the rest stands: yes"))
+            .onlyErrorKind());
   }
 
   @Test
-  void a_time_limit_on_the_referral_stands_at_a_duty_that_it_does() {
-    Defect defect =
-        Small.with(
+  void a_time_limit_on_the_referral_belongs_on_a_duty_that_the_referral_fulfils() {
+    FrameworkError defect =
+        SmallFramework.with(
                 "referral: { rule: NS-G-01,",
                 "referral: { rule: NS-G-01, within: 5 days, of: aware,")
-            .onlyDefectAt("within: 5 days");
+            .onlyErrorAt("within: 5 days");
     assertEquals(Kind.UNKNOWN_KEY, defect.kind());
-    assertTrue(defect.mend().contains("“done by referral: yes”"), defect.mend());
+    assertTrue(defect.suggestedFix().contains("“done by referral: yes”"), defect.suggestedFix());
   }
 
   @Test
@@ -75,14 +79,15 @@ class WhatFollowsTest {
     String reason = ", takes a reason: { rule: NS-G-01, held: online }";
     assertEquals(
         List.of(),
-        Small.with(
+        SmallFramework.with(
                 "who: case-panel\n",
                 "who: case-panel\n        takes a reason: { rule: NS-G-01, held: online }\n")
-            .defects());
-    assertEquals(Kind.NOT_TOGETHER, Small.with(BEGIN, BEGIN + reason).onlyDefect());
+            .errors());
+    assertEquals(Kind.NOT_TOGETHER, SmallFramework.with(BEGIN, BEGIN + reason).onlyErrorKind());
     assertEquals(
         Kind.NOT_ONE_OF,
-        Small.with(BEGIN, BEGIN + reason.replace("online", "by telephone")).onlyDefect());
+        SmallFramework.with(BEGIN, BEGIN + reason.replace("online", "by telephone"))
+            .onlyErrorKind());
   }
 
   @Nested
@@ -93,26 +98,29 @@ class WhatFollowsTest {
             + " is not } }\n"
             + "      begin: {";
 
-    private static Small with(String who) {
-      return new Small(
-          Small.with("begin: {", ASKED).text().replace(BEGIN, who + ", after: [{ meet: review }]"));
+    private static SmallFramework with(String who) {
+      return new SmallFramework(
+          SmallFramework.with("begin: {", ASKED)
+              .text()
+              .replace(BEGIN, who + ", after: [{ meet: review }]"));
     }
 
     @Test
     void answered_a_step_that_agencies_answer() {
       assertEquals(
-          List.of(), with("who: every agency, only who answered: { asked: yes }").defects());
+          List.of(), with("who: every agency, only who answered: { asked: yes }").errors());
       assertEquals(
           Kind.DANGLING,
-          with("who: every agency, only who answered: { asked: maybe }").onlyDefect());
+          with("who: every agency, only who answered: { asked: maybe }").onlyErrorKind());
       assertEquals(
-          Kind.NOT_TOGETHER, with("who: every agency, only who answered: notify").onlyDefect());
+          Kind.NOT_TOGETHER, with("who: every agency, only who answered: notify").onlyErrorKind());
     }
 
     @Test
     void are_asked_each_for_itself() {
       assertEquals(
-          Kind.NOT_TOGETHER, with("who: manager, only who answered: { asked: yes }").onlyDefect());
+          Kind.NOT_TOGETHER,
+          with("who: manager, only who answered: { asked: yes }").onlyErrorKind());
     }
   }
 
@@ -123,17 +131,22 @@ class WhatFollowsTest {
             + " agency: council } }, chair: not set, quorum: not set, decides by: not set }\n"
             + "ladders:\n";
     String limit = "within: 2 weeks, of: next meeting of other-panel";
-    Small never =
-        new Small(
-            Small.with("ladders:\n", other).text().replace("within: 2 weeks, of: meet", limit));
-    Defect defect = never.onlyDefect() == Kind.ANCHOR_NEVER_GIVES ? never.defects().get(0) : null;
+    SmallFramework never =
+        new SmallFramework(
+            SmallFramework.with("ladders:\n", other)
+                .text()
+                .replace("within: 2 weeks, of: meet", limit));
+    FrameworkError defect =
+        never.onlyErrorKind() == Kind.ANCHOR_NEVER_GIVES ? never.errors().get(0) : null;
     assertTrue(
-        defect != null && defect.says().contains("“next meeting in the calendar of other-panel”"),
-        () -> never.defects().toString());
+        defect != null
+            && defect.message().contains("“next meeting in the calendar of other-panel”"),
+        () -> never.errors().toString());
     assertEquals(
         List.of(),
-        new Small(never.text().replace("next meeting of", "next meeting in the calendar of"))
-            .defects());
+        new SmallFramework(
+                never.text().replace("next meeting of", "next meeting in the calendar of"))
+            .errors());
   }
 
   @Test
@@ -142,17 +155,18 @@ class WhatFollowsTest {
         ", asks: { notes: { name: Notes, repeats: { note: { name: Note, takes: text } }, one"
             + " for each: %s } }";
     assertEquals(
-        Kind.NOT_TOGETHER, Small.with(BEGIN, BEGIN + ask.formatted("harmed")).onlyDefect());
+        Kind.NOT_TOGETHER,
+        SmallFramework.with(BEGIN, BEGIN + ask.formatted("harmed")).onlyErrorKind());
     assertEquals(
         List.of(),
-        new Small(
-                Small.with(BEGIN, BEGIN + ask.formatted("people"))
+        new SmallFramework(
+                SmallFramework.with(BEGIN, BEGIN + ask.formatted("people"))
                     .text()
                     .replace(
                         "  harmed: {",
                         "  people: { name: People, repeats: { name: { name: Name, takes: text } }"
                             + " }\n"
                             + "  harmed: {"))
-            .defects());
+            .errors());
   }
 }

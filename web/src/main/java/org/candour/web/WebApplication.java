@@ -6,25 +6,25 @@ import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
 import java.util.Set;
-import org.candour.edge.AskedFor;
-import org.candour.edge.PublicAddress;
+import org.candour.edge.EndpointNameFilter;
+import org.candour.edge.PublicUrl;
 import org.candour.web.access.AccessController;
-import org.candour.web.access.AskController;
+import org.candour.web.access.AccessRequestController;
 import org.candour.web.access.ConflictController;
-import org.candour.web.access.DeclareController;
+import org.candour.web.access.DeclarationController;
 import org.candour.web.actions.ActionController;
+import org.candour.web.actions.ActionPlanController;
 import org.candour.web.actions.ActionsController;
 import org.candour.web.actions.ActionsDownload;
-import org.candour.web.actions.PlanController;
 import org.candour.web.calendar.CalendarController;
-import org.candour.web.calendar.CloseController;
+import org.candour.web.calendar.CloseDaysController;
 import org.candour.web.calendar.ClosureController;
-import org.candour.web.callbacks.CallbacksController;
+import org.candour.web.callbacks.WebhooksController;
+import org.candour.web.cases.CaseAccessLogController;
 import org.candour.web.cases.CaseController;
 import org.candour.web.cases.CaseListController;
 import org.candour.web.cases.ExportDownload;
 import org.candour.web.cases.PaperController;
-import org.candour.web.cases.ReadingsController;
 import org.candour.web.cases.TimelineController;
 import org.candour.web.cases.corrections.CorrectionController;
 import org.candour.web.cases.ending.SetAsideController;
@@ -32,7 +32,7 @@ import org.candour.web.cases.referral.AnotherReviewController;
 import org.candour.web.cases.referral.ReferralController;
 import org.candour.web.cases.steps.CaseDutyController;
 import org.candour.web.cases.steps.FactsController;
-import org.candour.web.cases.steps.RecordedController;
+import org.candour.web.cases.steps.RecordConfirmationController;
 import org.candour.web.cases.steps.StepController;
 import org.candour.web.erasure.CaseDataController;
 import org.candour.web.erasure.ErasureController;
@@ -46,92 +46,92 @@ import org.candour.web.files.MeetingFilesController;
 import org.candour.web.letters.LetterDownload;
 import org.candour.web.letters.LettersController;
 import org.candour.web.lists.ListDownloads;
-import org.candour.web.look.LooksAgain;
-import org.candour.web.look.OwnAddress;
+import org.candour.web.look.PreviewRedirectFilter;
+import org.candour.web.look.PreviewReplayFilter;
 import org.candour.web.mail.MailController;
 import org.candour.web.meetings.AgendaController;
 import org.candour.web.meetings.ArrivalController;
 import org.candour.web.meetings.MeetingController;
 import org.candour.web.meetings.MeetingListController;
 import org.candour.web.meetings.bodies.BodyController;
-import org.candour.web.meetings.bodies.DutyController;
-import org.candour.web.meetings.bodies.EraseNoteController;
+import org.candour.web.meetings.bodies.DutyNoteErasureController;
+import org.candour.web.meetings.bodies.StandingDutyController;
 import org.candour.web.meetings.decision.DecisionController;
 import org.candour.web.minutes.MinutesController;
+import org.candour.web.minutes.MinutesDownload;
 import org.candour.web.minutes.MinutesErasureController;
-import org.candour.web.minutes.MinutesFile;
-import org.candour.web.moves.DraftTrialController;
-import org.candour.web.moves.MovesController;
-import org.candour.web.notes.OwnNotesController;
+import org.candour.web.moves.CaseMigrationController;
+import org.candour.web.moves.DraftDryRunController;
+import org.candour.web.notes.PrivateNotesController;
 import org.candour.web.operator.JoinController;
 import org.candour.web.operator.OperatorController;
-import org.candour.web.packs.MeetingPackFile;
+import org.candour.web.packs.MeetingPackDownload;
 import org.candour.web.packs.MeetingPacksController;
-import org.candour.web.packs.ReviewPackFile;
+import org.candour.web.packs.ReviewPackDownload;
 import org.candour.web.packs.ReviewPacksController;
 import org.candour.web.people.AppointController;
-import org.candour.web.people.EndController;
-import org.candour.web.people.EraseController;
+import org.candour.web.people.ContactDetailsController;
+import org.candour.web.people.EndAppointmentController;
 import org.candour.web.people.InviteController;
-import org.candour.web.people.InvitedController;
-import org.candour.web.people.NameController;
+import org.candour.web.people.PendingInvitationController;
 import org.candour.web.people.PeopleController;
-import org.candour.web.people.ReachController;
-import org.candour.web.people.WithdrawController;
+import org.candour.web.people.PeopleErasureController;
+import org.candour.web.people.PersonNameController;
+import org.candour.web.people.WithdrawAppointmentController;
 import org.candour.web.policy.PolicyController;
-import org.candour.web.policy.drafts.AsideController;
-import org.candour.web.policy.drafts.CompareController;
 import org.candour.web.policy.drafts.DraftController;
+import org.candour.web.policy.drafts.DraftTextController;
+import org.candour.web.policy.drafts.DraftTextDownload;
+import org.candour.web.policy.drafts.PolicyCompareController;
 import org.candour.web.policy.drafts.PolicyUpdateController;
 import org.candour.web.policy.drafts.ProposalController;
-import org.candour.web.policy.drafts.SendController;
-import org.candour.web.policy.drafts.TextController;
-import org.candour.web.policy.drafts.TextDownload;
+import org.candour.web.policy.drafts.SetAsideDraftsController;
+import org.candour.web.policy.drafts.SubmitDraftController;
 import org.candour.web.policy.drafts.VersionsController;
 import org.candour.web.policy.parts.ChapterController;
-import org.candour.web.policy.parts.ChecksController;
-import org.candour.web.policy.parts.CopyController;
-import org.candour.web.policy.parts.PartController;
-import org.candour.web.policy.parts.RemovalController;
-import org.candour.web.policy.parts.UndoController;
-import org.candour.web.policy.tasks.TasksController;
+import org.candour.web.policy.parts.CopyReviewTypeController;
+import org.candour.web.policy.parts.DraftChecksController;
+import org.candour.web.policy.parts.DraftUndoController;
+import org.candour.web.policy.parts.PolicySectionController;
+import org.candour.web.policy.parts.SectionRemovalController;
+import org.candour.web.policy.tasks.SetupTasksController;
 import org.candour.web.refusals.RefusalsController;
 import org.candour.web.retention.CaseRetentionController;
 import org.candour.web.retention.MeetingRetentionController;
 import org.candour.web.retention.PersonRetentionController;
 import org.candour.web.retention.RetentionListController;
-import org.candour.web.returns.AgenciesController;
+import org.candour.web.returns.AgencyRequestController;
 import org.candour.web.returns.ChronologyController;
 import org.candour.web.returns.ChronologyDownload;
-import org.candour.web.returns.ChronologySheetController;
+import org.candour.web.returns.ChronologyImportController;
 import org.candour.web.returns.ReturnController;
 import org.candour.web.returns.SentChronologyController;
 import org.candour.web.returns.SentChronologyDownload;
 import org.candour.web.sandbox.SandboxController;
-import org.candour.web.sandbox.SandboxParts;
+import org.candour.web.sandbox.SandboxImpersonationFilter;
 import org.candour.web.scrutiny.ComparisonController;
 import org.candour.web.scrutiny.FiguresDownload;
-import org.candour.web.scrutiny.NotesController;
-import org.candour.web.scrutiny.ReviewsController;
 import org.candour.web.scrutiny.SamplesController;
+import org.candour.web.scrutiny.ScrutinyNotesController;
+import org.candour.web.scrutiny.ScrutinyReviewsController;
 import org.candour.web.shared.CsrfCookie;
-import org.candour.web.shared.CsrfRefused;
-import org.candour.web.shared.FailurePages;
-import org.candour.web.shared.KeptTakenUp;
-import org.candour.web.shared.SentForm;
-import org.candour.web.shared.SignInFirst;
-import org.candour.web.shared.TooOften;
-import org.candour.web.signin.BrokerController;
-import org.candour.web.signin.DemonstrationPeople;
-import org.candour.web.signin.FrontDoorController;
-import org.candour.web.signin.KeptController;
-import org.candour.web.signin.SessionController;
-import org.candour.web.signin.SessionResource;
-import org.candour.web.signin.SessionsController;
+import org.candour.web.shared.CsrfExceptionMapper;
+import org.candour.web.shared.ErrorPageMapper;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.LoginRedirectFilter;
+import org.candour.web.shared.PageRateLimitFilter;
+import org.candour.web.shared.SavedFormCleanupFilter;
+import org.candour.web.signin.ActiveSessionsController;
+import org.candour.web.signin.DemoUsersResource;
+import org.candour.web.signin.HomePageController;
+import org.candour.web.signin.OidcLoginController;
+import org.candour.web.signin.SavedFormsController;
+import org.candour.web.signin.SessionTimeoutResource;
 import org.candour.web.signin.SignInController;
+import org.candour.web.signin.SignOutController;
 import org.candour.web.subjectaccess.BundleDownload;
 import org.candour.web.subjectaccess.SubjectAccessController;
-import org.candour.web.upload.FormWithFile;
+import org.candour.web.upload.MultipartFormFilter;
 import org.candour.web.work.WorkController;
 import org.eclipse.krazo.Properties;
 import org.eclipse.krazo.bootstrap.DefaultConfigProvider;
@@ -147,55 +147,55 @@ public class WebApplication extends Application {
   public Set<Class<?>> getClasses() {
     return Set.of(
         SignInController.class,
-        BrokerController.class,
-        SessionController.class,
-        SessionResource.class,
-        SessionsController.class,
-        KeptController.class,
-        DemonstrationPeople.class,
-        FrontDoorController.class,
+        OidcLoginController.class,
+        SignOutController.class,
+        SessionTimeoutResource.class,
+        ActiveSessionsController.class,
+        SavedFormsController.class,
+        DemoUsersResource.class,
+        HomePageController.class,
         WorkController.class,
         CaseListController.class,
         CaseController.class,
         TimelineController.class,
-        AskController.class,
+        AccessRequestController.class,
         AccessController.class,
         ConflictController.class,
-        DeclareController.class,
+        DeclarationController.class,
         ExportDownload.class,
         CaseFilesController.class,
         MeetingFilesController.class,
         MeetingFileErasureController.class,
         CaseFileTransfer.class,
         ReviewPacksController.class,
-        ReviewPackFile.class,
+        ReviewPackDownload.class,
         MeetingPacksController.class,
-        MeetingPackFile.class,
+        MeetingPackDownload.class,
         MinutesController.class,
         MinutesErasureController.class,
-        MinutesFile.class,
+        MinutesDownload.class,
         MeetingFileTransfer.class,
-        ReadingsController.class,
+        CaseAccessLogController.class,
         PaperController.class,
         ReturnController.class,
         ChronologyController.class,
-        ChronologySheetController.class,
+        ChronologyImportController.class,
         ChronologyDownload.class,
         SentChronologyController.class,
         SentChronologyDownload.class,
         StepController.class,
         CaseDutyController.class,
         FactsController.class,
-        RecordedController.class,
-        AgenciesController.class,
-        PlanController.class,
+        RecordConfirmationController.class,
+        AgencyRequestController.class,
+        ActionPlanController.class,
         ActionController.class,
         ActionsController.class,
         ActionsDownload.class,
         ListDownloads.class,
         LettersController.class,
         LetterDownload.class,
-        OwnNotesController.class,
+        PrivateNotesController.class,
         FiguresDownload.class,
         CorrectionController.class,
         ErasureController.class,
@@ -205,36 +205,36 @@ public class WebApplication extends Application {
         MeetingListController.class,
         MeetingController.class,
         BodyController.class,
-        DutyController.class,
-        EraseNoteController.class,
+        StandingDutyController.class,
+        DutyNoteErasureController.class,
         AgendaController.class,
         DecisionController.class,
         ReferralController.class,
         PolicyController.class,
         DraftController.class,
-        AsideController.class,
-        TextController.class,
-        TextDownload.class,
-        SendController.class,
+        SetAsideDraftsController.class,
+        DraftTextController.class,
+        DraftTextDownload.class,
+        SubmitDraftController.class,
         ProposalController.class,
         VersionsController.class,
-        CompareController.class,
+        PolicyCompareController.class,
         PolicyUpdateController.class,
         ChapterController.class,
-        PartController.class,
-        RemovalController.class,
-        CopyController.class,
-        UndoController.class,
-        ChecksController.class,
-        MovesController.class,
-        DraftTrialController.class,
+        PolicySectionController.class,
+        SectionRemovalController.class,
+        CopyReviewTypeController.class,
+        DraftUndoController.class,
+        DraftChecksController.class,
+        CaseMigrationController.class,
+        DraftDryRunController.class,
         ComparisonController.class,
-        ReviewsController.class,
+        ScrutinyReviewsController.class,
         SamplesController.class,
-        NotesController.class,
+        ScrutinyNotesController.class,
         RefusalsController.class,
         MailController.class,
-        CallbacksController.class,
+        WebhooksController.class,
         RetentionListController.class,
         SubjectAccessController.class,
         BundleDownload.class,
@@ -245,32 +245,32 @@ public class WebApplication extends Application {
         MeetingRetentionController.class,
         PersonRetentionController.class,
         CalendarController.class,
-        CloseController.class,
+        CloseDaysController.class,
         ClosureController.class,
         OperatorController.class,
         JoinController.class,
-        TasksController.class,
+        SetupTasksController.class,
         SandboxController.class,
-        SandboxParts.class,
-        SentForm.class,
-        FormWithFile.class,
-        TooOften.class,
-        AskedFor.class,
+        SandboxImpersonationFilter.class,
+        FormBodyFilter.class,
+        MultipartFormFilter.class,
+        PageRateLimitFilter.class,
+        EndpointNameFilter.class,
         PeopleController.class,
-        NameController.class,
+        PersonNameController.class,
         AppointController.class,
         InviteController.class,
-        InvitedController.class,
-        ReachController.class,
-        EndController.class,
-        EraseController.class,
-        WithdrawController.class,
-        SignInFirst.class,
-        KeptTakenUp.class,
-        OwnAddress.class,
-        LooksAgain.class,
-        CsrfRefused.class,
-        FailurePages.class);
+        PendingInvitationController.class,
+        ContactDetailsController.class,
+        EndAppointmentController.class,
+        PeopleErasureController.class,
+        WithdrawAppointmentController.class,
+        LoginRedirectFilter.class,
+        SavedFormCleanupFilter.class,
+        PreviewRedirectFilter.class,
+        PreviewReplayFilter.class,
+        CsrfExceptionMapper.class,
+        ErrorPageMapper.class);
   }
 
   /**
@@ -286,7 +286,7 @@ public class WebApplication extends Application {
         Csrf.CSRF_PROTECTION,
         Csrf.CsrfOptions.IMPLICIT,
         Properties.CSRF_TOKEN_STRATEGY,
-        new CsrfCookie(PublicAddress.ofThisService()),
+        new CsrfCookie(PublicUrl.fromConfig()),
         FormMethodOverwriter.FORM_METHOD_OVERWRITE,
         FormMethodOverwriter.Options.DISABLED,
         "jersey.config.server.headers.location.relative.resolution.disabled",

@@ -29,18 +29,18 @@ class EveryFormTest {
    * it.
    */
   @Test
-  void has_a_page_at_the_address_it_is_sent_to() {
-    List<String> forms = addresses(POST.class).filter(a -> a.startsWith("p/")).toList();
+  void has_a_page_at_its_action_url() {
+    List<String> forms = urls(POST.class).filter(a -> a.startsWith("p/")).toList();
     assertFalse(forms.isEmpty());
-    List<Pattern> pages = addresses(GET.class).map(EveryFormTest::pattern).toList();
+    List<Pattern> pages = urls(GET.class).map(EveryFormTest::pattern).toList();
     assertEquals(
         List.of(),
         forms.stream()
-            .filter(f -> pages.stream().noneMatch(p -> p.matcher(sample(f)).matches()))
+            .filter(f -> pages.stream().noneMatch(page -> page.matcher(sample(f)).matches()))
             .toList());
   }
 
-  private static Stream<String> addresses(Class<? extends Annotation> of) {
+  private static Stream<String> urls(Class<? extends Annotation> of) {
     return new WebApplication()
         .getClasses().stream()
             .filter(c -> c.isAnnotationPresent(Path.class))
@@ -48,13 +48,15 @@ class EveryFormTest {
                 c ->
                     Arrays.stream(c.getDeclaredMethods())
                         .filter(m -> m.isAnnotationPresent(of))
-                        .map(m -> address(c, m)))
+                        .map(m -> url(c, m)))
             .sorted();
   }
 
-  private static String address(Class<?> controller, Method method) {
+  private static String url(Class<?> controller, Method method) {
     String below =
-        Optional.ofNullable(method.getAnnotation(Path.class)).map(p -> "/" + p.value()).orElse("");
+        Optional.ofNullable(method.getAnnotation(Path.class))
+            .map(path -> "/" + path.value())
+            .orElse("");
     return controller.getAnnotation(Path.class).value() + below;
   }
 

@@ -13,19 +13,19 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Codes;
-import org.candour.api.json.Form;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.WireCodes;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.actions.ActionView;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.edge.AtMost;
-import org.candour.journal.Happening.ActionReported.Progress;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
+import org.candour.edge.MaxBodySize;
+import org.candour.journal.JournalEvent.ActionReported.Progress;
 
 /** REST endpoint for one action, available to its owner and to users with access to its case. */
 @Path("partnerships/{partnership}/cases/{reference}/actions/{action}")
@@ -33,9 +33,9 @@ import org.candour.journal.Happening.ActionReported.Progress;
 @RequestScoped
 public class ActionResource {
   private static final int NARRATIVE = 128 * 1024;
-  private static final Map<String, Progress> PROGRESS = Codes.all(Progress.class);
+  private static final Map<String, Progress> PROGRESS = WireCodes.all(Progress.class);
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   @PathParam("partnership")
@@ -49,29 +49,29 @@ public class ActionResource {
 
   /** Returns the action's current state. */
   @GET
-  public ActionBody read() {
-    return ActionBody.of(now(callers.in(partnership)));
+  public ActionResponse read() {
+    return ActionResponse.of(requireAction(callers.tenantUser(partnership)));
   }
 
   /** Records a progress report from the owner or the business unit. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVE)
-  public Response report(Form form, @Context HttpHeaders headers) {
-    Who who = callers.in(partnership);
-    now(who);
+  @MaxBodySize(NARRATIVE)
+  public Response report(JsonRequest form, @Context HttpHeaders headers) {
+    TenantUser who = callers.tenantUser(partnership);
+    requireAction(who);
     Command.ReportAction command =
         new Command.ReportAction(
             action, form.oneOf("progress", PROGRESS, Progress.UNDER_WAY), form.narrative("text"));
-    Terms terms = new TermsOf(headers).in(form);
-    form.done();
-    return Settled.plainly(
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
+    return OutcomeResponses.withoutETag(
         casework.actions().report(who, reference, command, terms),
         Response.Status.OK,
-        ActionBody::of);
+        ActionResponse::of);
   }
 
-  private ActionView now(Who who) {
-    return casework.actions().view(who, reference, action).orElseThrow(Stopped::notFound);
+  private ActionView requireAction(TenantUser who) {
+    return casework.actions().view(who, reference, action).orElseThrow(ProblemException::notFound);
   }
 }

@@ -10,12 +10,12 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Map;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Params;
-import org.candour.api.json.BadInput;
-import org.candour.api.json.Codes;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.QueryParams;
+import org.candour.api.json.InvalidRequestException;
+import org.candour.api.json.WireCodes;
 import org.candour.casework.Casework;
-import org.candour.casework.actions.ActionsWanted;
+import org.candour.casework.actions.ActionSearchCriteria;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint listing actions across all cases. */
@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ActionsResource {
-  private static final Map<String, ActionsWanted.Which> WHICH =
-      Codes.all(ActionsWanted.Which.class);
+  private static final Map<String, ActionSearchCriteria.ProgressFilter> WHICH =
+      WireCodes.all(ActionSearchCriteria.ProgressFilter.class);
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   @PathParam("partnership")
@@ -34,21 +34,22 @@ public class ActionsResource {
 
   /** Returns a page of the actions visible to the caller, soonest due first. */
   @GET
-  public ActionsBody list(
+  public ActionsResponse list(
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("type") @DefaultValue("") String type,
       @QueryParam("which") @DefaultValue("open") String which,
       @QueryParam("text") @DefaultValue("") String text,
       @QueryParam("page") @Nullable String page) {
     if (!WHICH.containsKey(which)) {
-      throw BadInput.of("which", "“which” takes one of " + String.join(", ", WHICH.keySet()) + ".");
+      throw InvalidRequestException.of(
+          "which", "“which” takes one of " + String.join(", ", WHICH.keySet()) + ".");
     }
-    return ActionsBody.of(
+    return ActionsResponse.of(
         casework
             .actions()
             .list(
                 callers.caller(partnership).who(),
-                new ActionsWanted(agency, type, WHICH.get(which), text),
-                Params.page(page)));
+                new ActionSearchCriteria(agency, type, WHICH.get(which), text),
+                QueryParams.page(page)));
   }
 }

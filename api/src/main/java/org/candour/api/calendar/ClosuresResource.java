@@ -13,17 +13,17 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.edge.AtMost;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.casework.command.CommandOptions;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 
 /**
  * REST endpoint for a partnership's own closure days. Commands are recorded as happening now and
@@ -35,39 +35,41 @@ import org.candour.edge.Paced;
 public class ClosuresResource {
   private static final int NARRATIVES = 64 * 1024;
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Lists closures and upcoming bank holidays. */
   @GET
-  public ClosuresBody list(@PathParam("partnership") String partnership) {
+  public ClosuresResponse list(@PathParam("partnership") String partnership) {
     return casework
         .closures()
-        .view(callers.in(partnership))
-        .map(ClosuresBody::of)
-        .orElseThrow(Stopped::notFound);
+        .view(callers.tenantUser(partnership))
+        .map(ClosuresResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Closes a day or a period. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response close(
-      @PathParam("partnership") String partnership, Form form, @Context HttpHeaders headers) {
-    return answer(partnership, closing(form), form, headers);
+      @PathParam("partnership") String partnership,
+      JsonRequest form,
+      @Context HttpHeaders headers) {
+    return execute(partnership, readCloseCommand(form), form, headers);
   }
 
   /** Previews the deadlines that closing these days would move. Nothing is stored. */
   @POST
   @Path("preview")
   @Consumes(MediaType.APPLICATION_JSON)
-  @Paced(Pace.COMPARISON)
-  public Response preview(@PathParam("partnership") String partnership, Form form) {
-    Command.CloseDays command = closing(form);
-    form.done();
-    return Settled.plainly(
-        casework.closures().foretell(callers.in(partnership), command),
+  @RateLimited(RateLimit.COMPARISON)
+  public Response preview(@PathParam("partnership") String partnership, JsonRequest form) {
+    Command.CloseDays command = readCloseCommand(form);
+    form.validate();
+    return OutcomeResponses.withoutETag(
+        casework.closures().forecastImpact(callers.tenantUser(partnership), command),
         Response.Status.OK,
-        ForetoldBody::of);
+        ClosureImpactResponse::of);
   }
 
   /**
@@ -76,28 +78,28 @@ public class ClosuresResource {
    */
   @GET
   @Path("{place}/preview")
-  @Paced(Pace.COMPARISON)
-  public ForetoldBody previewOfOne(
+  @RateLimited(RateLimit.COMPARISON)
+  public ClosureImpactResponse previewExisting(
       @PathParam("partnership") String partnership, @PathParam("place") long place) {
     return casework
         .closures()
-        .foretell(callers.in(partnership), place)
-        .map(ForetoldBody::of)
-        .orElseThrow(Stopped::notFound);
+        .forecastImpact(callers.tenantUser(partnership), place)
+        .map(ClosureImpactResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Withdraws a closure. */
   @POST
   @Path("{place}/withdrawal")
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVES)
-  @Paced(Pace.COMPARISON)
-  public Response open(
+  @MaxBodySize(NARRATIVES)
+  @RateLimited(RateLimit.COMPARISON)
+  public Response withdraw(
       @PathParam("partnership") String partnership,
       @PathParam("place") long place,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers) {
-    return answer(
+    return execute(
         partnership, new Command.OpenDays(place, form.narrative("reason")), form, headers);
   }
 
@@ -108,31 +110,31 @@ public class ClosuresResource {
   @POST
   @Path("{place}/answer")
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVES)
-  public Response second(
+  @MaxBodySize(NARRATIVES)
+  public Response answerPending(
       @PathParam("partnership") String partnership,
       @PathParam("place") long place,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers) {
-    return answer(
+    return execute(
         partnership,
-        new Command.AnswerDays(place, form.yes("agrees"), form.optionalNarrative("reason")),
+        new Command.AnswerDays(place, form.flag("agrees"), form.optionalNarrative("reason")),
         form,
         headers);
   }
 
-  private static Command.CloseDays closing(Form form) {
+  private static Command.CloseDays readCloseCommand(JsonRequest form) {
     LocalDate from = form.day("from");
     return new Command.CloseDays(from, form.optionalDay("until").orElse(from), form.text("name"));
   }
 
-  private Response answer(
-      String partnership, Command.OnDays command, Form form, HttpHeaders headers) {
-    Terms terms = new TermsOf(headers).now();
-    form.done();
-    return Settled.plainly(
-        casework.closures().on(callers.in(partnership), command, terms),
+  private Response execute(
+      String partnership, Command.OnDays command, JsonRequest form, HttpHeaders headers) {
+    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    form.validate();
+    return OutcomeResponses.withoutETag(
+        casework.closures().execute(callers.tenantUser(partnership), command, terms),
         Response.Status.OK,
-        ClosuresBody::of);
+        ClosuresResponse::of);
   }
 }

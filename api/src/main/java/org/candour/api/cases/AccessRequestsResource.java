@@ -11,16 +11,16 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.json.JsonBody;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.edge.AtMost;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
+import org.candour.edge.MaxBodySize;
 
 /**
  * REST endpoint for requesting access to a case. The response does not reveal whether the case
@@ -30,30 +30,32 @@ import org.candour.edge.AtMost;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class AccessRequestsResource {
-  private static final int A_NARRATIVE = 64 * 1024;
-  private static final String SAYS =
+  private static final int MAX_BODY_BYTES = 64 * 1024;
+  private static final String ACKNOWLEDGEMENT =
       "If there is a case of this reference that does not open for you, the business unit has your"
           + " request. It opens for you if it is granted; nothing else is said.";
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Requests access, with a reason. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(A_NARRATIVE)
-  public Response ask(
-      @PathParam("partnership") String partnership, Form form, @Context HttpHeaders headers) {
-    Who who = callers.caller(partnership).who();
-    Command.AskAccess asks = AccessForms.request(form);
-    Terms terms = new TermsOf(headers).in(form);
-    form.done();
-    return Settled.plainly(
-        casework.access().ask(who, asks.reference(), asks.reason(), terms),
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response requestAccess(
+      @PathParam("partnership") String partnership,
+      JsonRequest form,
+      @Context HttpHeaders headers) {
+    TenantUser who = callers.caller(partnership).who();
+    Command.AskAccess asks = AccessCommandParser.request(form);
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
+    return OutcomeResponses.withoutETag(
+        casework.access().requestAccess(who, asks.reference(), asks.reason(), terms),
         Response.Status.ACCEPTED,
-        asked -> new Asked(SAYS));
+        asked -> new Asked(ACKNOWLEDGEMENT));
   }
 
   /** Acknowledges the request. */
-  public record Asked(String says) implements JsonBody {}
+  public record Asked(String says) implements JsonResponse {}
 }

@@ -18,22 +18,22 @@ import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import org.candour.api.edge.AnswerTag;
-import org.candour.api.edge.ApiCallers;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
 import org.candour.api.edge.Compressed;
-import org.candour.api.edge.Params;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.edge.QueryParams;
+import org.candour.api.edge.ResponseContentTag;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.edge.AtMost;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 import org.candour.framework.Framework;
 import org.jspecify.annotations.Nullable;
 
@@ -43,12 +43,13 @@ import org.jspecify.annotations.Nullable;
 @Compressed
 @RequestScoped
 public class CasesResource {
-  private static final Settled<CaseView> SETTLED = new Settled<>(CaseBody::of, CaseView::tag);
+  private static final OutcomeResponses<CaseView> RESPONSES =
+      new OutcomeResponses<>(CaseResponse::of, CaseView::tag);
 
   /** Body size limit in bytes. A referral or entry may contain several narratives. */
-  private static final int NARRATIVES = 256 * 1024;
+  private static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
   @Inject InstantSource clock;
 
@@ -57,33 +58,36 @@ public class CasesResource {
    * since}, returns the cases changed after that cursor.
    */
   @GET
-  public CaseRows list(
+  public CaseListResponse list(
       @PathParam("partnership") String partnership,
       @QueryParam("text") @DefaultValue("") String text,
       @QueryParam("page") @Nullable String page,
       @QueryParam("since") @Nullable String since) {
-    Who who = callers.caller(partnership).who();
-    return Params.mark("since", since)
-        .map(mark -> CaseRows.changed(casework.lists().changed(who, mark)))
-        .orElseGet(() -> CaseRows.of(casework.lists().casesFrom(who, text, Params.page(page))));
+    TenantUser who = callers.caller(partnership).who();
+    return QueryParams.cursor("since", since)
+        .map(mark -> CaseListResponse.changed(casework.lists().changed(who, mark)))
+        .orElseGet(
+            () ->
+                CaseListResponse.of(
+                    casework.lists().casesWithCursor(who, text, QueryParams.page(page))));
   }
 
   /** Creates a case and its first review from a referral. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVES)
-  @Paced(Pace.REFERRAL)
+  @MaxBodySize(MAX_BODY_BYTES)
+  @RateLimited(RateLimit.REFERRAL)
   public Response refer(
       @PathParam("partnership") String partnership,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers,
       @Context UriInfo here) {
     Framework framework = callers.caller(partnership).framework();
-    Command.Refer referral = CaseForms.referral(form, framework);
-    Terms terms = new TermsOf(headers).in(form);
-    form.done();
-    return SETTLED.created(
-        casework.cases().refer(callers.in(partnership), referral, terms),
+    Command.Refer referral = CaseCommandParser.referral(form, framework);
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
+    return RESPONSES.created(
+        casework.cases().refer(callers.tenantUser(partnership), referral, terms),
         here,
         CaseView::reference);
   }
@@ -91,13 +95,15 @@ public class CasesResource {
   /** Returns a case with its assessment, as known now or at an earlier instant. */
   @GET
   @Path("{reference}")
-  public Response one(
+  public Response get(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @QueryParam("knownAt") @Nullable String knownAt,
       @Context HttpHeaders headers) {
     CaseView view = read(partnership, reference, knownAt);
-    return AnswerTag.answer(CaseBody.of(view), knownAt, headers).tag(view.tag()).build();
+    return ResponseContentTag.conditionalResponse(CaseResponse.of(view), knownAt, headers)
+        .tag(view.tag())
+        .build();
   }
 
   /** Returns only the named parts of a case. */
@@ -109,39 +115,43 @@ public class CasesResource {
       @QueryParam("only") @Nullable String only,
       @QueryParam("knownAt") @Nullable String knownAt,
       @Context HttpHeaders headers) {
-    CaseParts.Only asked = CaseParts.Only.of(only);
+    CasePartsResponse.Selection asked = CasePartsResponse.Selection.of(only);
     CaseView view = read(partnership, reference, knownAt);
-    return AnswerTag.answer(asked.from(CaseBody.of(view)), knownAt, headers)
+    return ResponseContentTag.conditionalResponse(
+            asked.from(CaseResponse.of(view)), knownAt, headers)
         .tag(view.tag())
         .build();
   }
 
   /** Loads the case. Access is checked and logged however little of it is returned. */
   private CaseView read(String partnership, String reference, @Nullable String knownAt) {
-    Who who = callers.in(partnership);
-    Optional<Instant> at = Params.past("knownAt", knownAt, clock.instant());
+    TenantUser who = callers.tenantUser(partnership);
+    Optional<Instant> at = QueryParams.past("knownAt", knownAt, clock.instant());
     return at.flatMap(instant -> casework.cases().view(who, reference, instant))
         .or(() -> at.isPresent() ? Optional.empty() : casework.cases().view(who, reference))
         .filter(view -> !view.reference().isBlank()) // the case did not exist at that instant
-        .orElseThrow(Stopped::notFound);
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Executes the command selected by {@code do} and records its entry. */
   @POST
   @Path("{reference}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVES)
+  @MaxBodySize(MAX_BODY_BYTES)
   public Response record(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers) {
-    Who who = callers.in(partnership);
-    CaseView view = casework.cases().view(who, reference).orElseThrow(Stopped::notFound);
-    Command.OnCase command = CaseForms.read(form, view.framework());
-    Terms terms = new TermsOf(headers).in(form);
-    form.done();
-    return SETTLED.answer(
-        casework.cases().on(who, reference, command, TermsOf.resting(command, terms)));
+    TenantUser who = callers.tenantUser(partnership);
+    CaseView view = casework.cases().view(who, reference).orElseThrow(ProblemException::notFound);
+    Command.OnCase command = CaseCommandParser.read(form, view.framework());
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
+    return RESPONSES.toResponse(
+        casework
+            .cases()
+            .execute(
+                who, reference, command, CommandOptionsParser.checkIfMatchPresent(command, terms)));
   }
 }

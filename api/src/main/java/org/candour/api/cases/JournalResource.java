@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.candour.api.edge.ApiCallers;
+import org.candour.api.edge.ApiCallerResolver;
 import org.candour.api.edge.Compressed;
-import org.candour.api.edge.Params;
-import org.candour.api.json.JsonBody;
-import org.candour.api.problem.Stopped;
-import org.candour.api.view.ChainCheck;
-import org.candour.api.view.EntryBody;
+import org.candour.api.edge.QueryParams;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
+import org.candour.api.view.HashChainCheckResponse;
+import org.candour.api.view.JournalEntryResponse;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.journal.JournalReader;
 import org.candour.casework.store.ReadKind;
 import org.candour.casework.store.StoredEntry;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 @Compressed
 @RequestScoped
 public class JournalResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /**
@@ -49,16 +49,20 @@ public class JournalResource {
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @QueryParam("since") @Nullable String since) {
-    long after = Params.counter("since", since);
-    Who who = callers.in(partnership);
+    long after = QueryParams.nonNegative("since", since);
+    TenantUser who = callers.tenantUser(partnership);
     CaseView view =
-        casework.cases().view(who, reference, ReadKind.JOURNAL).orElseThrow(Stopped::notFound);
+        casework
+            .cases()
+            .view(who, reference, ReadKind.JOURNAL)
+            .orElseThrow(ProblemException::notFound);
     List<StoredEntry> stored = casework.record().entries(who, reference);
-    boolean holds = JournalReader.holds(who.partnership(), stored);
-    return new Journal(reference, ChainCheck.of(holds), entries(view, stored, after));
+    boolean intact = JournalReader.isIntact(who.partnership(), stored);
+    return new Journal(reference, HashChainCheckResponse.of(intact), entries(view, stored, after));
   }
 
-  private static List<EntryBody> entries(CaseView view, List<StoredEntry> all, long after) {
+  private static List<JournalEntryResponse> entries(
+      CaseView view, List<StoredEntry> all, long after) {
     Map<Long, StoredEntry> stored =
         all.stream().collect(Collectors.toMap(StoredEntry::place, Function.identity()));
     return view.history().stream()
@@ -66,7 +70,7 @@ public class JournalResource {
         .map(
             entry -> {
               Optional<StoredEntry> kept = Optional.ofNullable(stored.get(entry.place()));
-              return EntryBody.of(
+              return JournalEntryResponse.of(
                   entry,
                   view.names(),
                   kept.map(k -> k.previous().hex()),
@@ -75,6 +79,7 @@ public class JournalResource {
         .toList();
   }
 
-  public record Journal(String reference, ChainCheck chain, List<EntryBody> entries)
-      implements JsonBody {}
+  public record Journal(
+      String reference, HashChainCheckResponse chain, List<JournalEntryResponse> entries)
+      implements JsonResponse {}
 }

@@ -7,8 +7,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 
 /**
@@ -19,17 +19,17 @@ import org.candour.casework.Casework;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class NoticesResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Lists the notices in framework order. */
   @GET
-  public NoticesBody show(
+  public NoticesResponse show(
       @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
     return casework
         .notices()
-        .of(callers.in(partnership), reference)
-        .map(NoticesBody::of)
-        .orElseThrow(Stopped::notFound);
+        .of(callers.tenantUser(partnership), reference)
+        .map(NoticesResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 }

@@ -7,8 +7,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.edge.Heavy;
 
@@ -17,21 +17,21 @@ import org.candour.edge.Heavy;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class PaperResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Returns the paper as visible to the caller. */
   @GET
   @Heavy
-  public PaperBody read(
+  public PaperResponse read(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @PathParam("review") String review,
       @PathParam("paper") String paper) {
     return casework
         .cases()
-        .paper(callers.in(partnership), reference, review, paper)
-        .map(PaperBody::of)
-        .orElseThrow(Stopped::notFound);
+        .paper(callers.tenantUser(partnership), reference, review, paper)
+        .map(PaperResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 }

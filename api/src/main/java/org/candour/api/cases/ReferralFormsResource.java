@@ -7,18 +7,18 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallers;
+import org.candour.api.edge.ApiCallerResolver;
 
 /** REST endpoint describing the referral forms, for a client to read before referring. */
 @Path("partnerships/{partnership}/referral-forms")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ReferralFormsResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
 
   /** Returns one form per review type under the policy in force today. */
   @GET
-  public ReferralFormsBody read(@PathParam("partnership") String partnership) {
-    return ReferralFormsBody.of(callers.caller(partnership));
+  public ReferralFormsResponse read(@PathParam("partnership") String partnership) {
+    return ReferralFormsResponse.of(callers.caller(partnership));
   }
 }

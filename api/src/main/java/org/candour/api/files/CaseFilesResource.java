@@ -17,11 +17,11 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.json.BadInput;
-import org.candour.casework.files.Where;
-import org.candour.edge.AtMost;
-import org.candour.journal.StepOf;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.json.InvalidRequestException;
+import org.candour.casework.files.AttachmentTarget;
+import org.candour.edge.MaxBodySize;
+import org.candour.journal.ReviewStepKey;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for files attached to a case or its steps. */
@@ -29,20 +29,20 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class CaseFilesResource {
-  @Inject ApiCallers callers;
-  @Inject FilesDesk desk;
+  @Inject ApiCallerResolver callers;
+  @Inject AttachmentRequestHandler desk;
 
   /** Lists the files visible to the caller, newest first. */
   @GET
-  public FilesBody list(
+  public AttachmentListResponse list(
       @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
-    return desk.list(callers.in(partnership), new Where.InCase(reference));
+    return desk.list(callers.tenantUser(partnership), new AttachmentTarget.InCase(reference));
   }
 
   /** Attaches the request body as a file to the case or one of its steps. */
   @POST
   @Consumes(MediaType.APPLICATION_OCTET_STREAM)
-  @AtMost(FilesDesk.MOST)
+  @MaxBodySize(AttachmentRequestHandler.MAX_BODY_BYTES)
   public Response attach(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
@@ -55,35 +55,37 @@ public class CaseFilesResource {
       @Context HttpHeaders headers,
       @Context UriInfo here)
       throws IOException {
-    Where where = new Where.InCase(reference, of(review, step), Optional.ofNullable(agency));
+    AttachmentTarget where =
+        new AttachmentTarget.InCase(reference, of(review, step), Optional.ofNullable(agency));
     return desk.attach(
-        callers.in(partnership),
+        callers.tenantUser(partnership),
         where,
-        FilesDesk.sent(name, content, replaces, headers),
+        AttachmentRequestHandler.parseUpload(name, content, replaces, headers),
         headers,
         here);
   }
 
-  private static Optional<StepOf> of(@Nullable String review, @Nullable String step) {
+  private static Optional<ReviewStepKey> of(@Nullable String review, @Nullable String step) {
     if (review == null && step == null) {
       return Optional.empty();
     }
     if (review == null || step == null) {
-      throw BadInput.of(
+      throw InvalidRequestException.of(
           review == null ? "review" : "step",
           "A file belongs to a step of a review: send both, or neither for the case as a whole.");
     }
-    return Optional.of(new StepOf(review, step));
+    return Optional.of(new ReviewStepKey(review, step));
   }
 
   /** Downloads a file. */
   @GET
   @Path("{file}")
   @Produces(MediaType.WILDCARD)
-  public Response one(
+  public Response download(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @PathParam("file") String file) {
-    return desk.open(callers.in(partnership), new Where.InCase(reference), file);
+    return desk.download(
+        callers.tenantUser(partnership), new AttachmentTarget.InCase(reference), file);
   }
 }

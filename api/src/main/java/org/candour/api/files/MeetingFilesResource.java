@@ -16,9 +16,9 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
-import org.candour.api.edge.ApiCallers;
-import org.candour.casework.files.Where;
-import org.candour.edge.AtMost;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.casework.files.AttachmentTarget;
+import org.candour.edge.MaxBodySize;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for files attached to a meeting. */
@@ -26,22 +26,23 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class MeetingFilesResource {
-  @Inject ApiCallers callers;
-  @Inject FilesDesk desk;
+  @Inject ApiCallerResolver callers;
+  @Inject AttachmentRequestHandler desk;
 
   /** Lists the files, newest first. */
   @GET
-  public FilesBody list(
+  public AttachmentListResponse list(
       @PathParam("partnership") String partnership,
       @PathParam("body") String body,
       @PathParam("meeting") String meeting) {
-    return desk.list(callers.in(partnership), new Where.AtMeeting(body, meeting));
+    return desk.list(
+        callers.tenantUser(partnership), new AttachmentTarget.AtMeeting(body, meeting));
   }
 
   /** Attaches the request body as a file. */
   @POST
   @Consumes(MediaType.APPLICATION_OCTET_STREAM)
-  @AtMost(FilesDesk.MOST)
+  @MaxBodySize(AttachmentRequestHandler.MAX_BODY_BYTES)
   public Response attach(
       @PathParam("partnership") String partnership,
       @PathParam("body") String body,
@@ -53,9 +54,9 @@ public class MeetingFilesResource {
       @Context UriInfo here)
       throws IOException {
     return desk.attach(
-        callers.in(partnership),
-        new Where.AtMeeting(body, meeting),
-        FilesDesk.sent(name, content, replaces, headers),
+        callers.tenantUser(partnership),
+        new AttachmentTarget.AtMeeting(body, meeting),
+        AttachmentRequestHandler.parseUpload(name, content, replaces, headers),
         headers,
         here);
   }
@@ -64,11 +65,12 @@ public class MeetingFilesResource {
   @GET
   @Path("{file}")
   @Produces(MediaType.WILDCARD)
-  public Response one(
+  public Response download(
       @PathParam("partnership") String partnership,
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
       @PathParam("file") String file) {
-    return desk.open(callers.in(partnership), new Where.AtMeeting(body, meeting), file);
+    return desk.download(
+        callers.tenantUser(partnership), new AttachmentTarget.AtMeeting(body, meeting), file);
   }
 }

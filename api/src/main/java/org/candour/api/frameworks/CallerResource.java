@@ -9,8 +9,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Set;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.json.JsonBody;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.json.JsonResponse;
 import org.candour.casework.request.Caller;
 
 /**
@@ -23,13 +23,13 @@ import org.candour.casework.request.Caller;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class CallerResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
 
   /** Returns the caller's capacities and the framework version in force today. */
   @GET
-  public CallerBody one(@PathParam("partnership") String partnership) {
+  public CallerResponse get(@PathParam("partnership") String partnership) {
     Caller caller = callers.caller(partnership);
-    return new CallerBody(
+    return new CallerResponse(
         partnership,
         caller.name(),
         caller.capacities(),
@@ -45,12 +45,12 @@ public class CallerResource {
    * @param runs whether the caller has a post in the business unit
    * @param framework the version in force today
    */
-  public record CallerBody(
+  public record CallerResponse(
       String partnership,
       String name,
       List<String> capacities,
       Set<String> agencies,
       boolean runs,
       int framework)
-      implements JsonBody {}
+      implements JsonResponse {}
 }

@@ -11,9 +11,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.json.JsonBody;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.StoredFramework;
@@ -23,12 +23,12 @@ import org.candour.casework.store.StoredFramework;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class FrameworksResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Lists all versions, oldest first. */
   @GET
-  public Versions all(@PathParam("partnership") String partnership) {
+  public Versions list(@PathParam("partnership") String partnership) {
     Caller caller = callers.caller(partnership);
     return new Versions(stored(caller).stream().map(f -> version(f, caller)).toList());
   }
@@ -36,14 +36,14 @@ public class FrameworksResource {
   /** Returns one version with its text. */
   @GET
   @Path("{version}")
-  public Published one(
+  public Published get(
       @PathParam("partnership") String partnership, @PathParam("version") String version) {
     Caller caller = callers.caller(partnership);
     return stored(caller).stream()
         .filter(f -> Integer.toString(f.version()).equals(version))
         .findFirst()
         .map(f -> new Published(version(f, caller), f.text().utf8()))
-        .orElseThrow(Stopped::notFound);
+        .orElseThrow(ProblemException::notFound);
   }
 
   private List<StoredFramework> stored(Caller caller) {
@@ -61,7 +61,7 @@ public class FrameworksResource {
         stored.sha256().hex());
   }
 
-  public record Versions(List<Version> versions) implements JsonBody {}
+  public record Versions(List<Version> versions) implements JsonResponse {}
 
   /**
    * A published version.
@@ -79,5 +79,5 @@ public class FrameworksResource {
       String sha256) {}
 
   /** A version with its published YAML. */
-  public record Published(Version version, String text) implements JsonBody {}
+  public record Published(Version version, String text) implements JsonResponse {}
 }

@@ -7,8 +7,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.json.JsonBody;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.json.JsonResponse;
 import org.candour.casework.Casework;
 
 /** REST endpoint listing the partnerships in which the caller has a role. */
@@ -16,19 +16,19 @@ import org.candour.casework.Casework;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class PartnershipsResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Lists them in name order. */
   @GET
-  public Partnerships all() {
+  public Partnerships list() {
     return new Partnerships(
         casework.partnerships().of(callers.person()).stream()
             .map(m -> new Partnership(m.partnership(), m.name()))
             .toList());
   }
 
-  public record Partnerships(List<Partnership> partnerships) implements JsonBody {}
+  public record Partnerships(List<Partnership> partnerships) implements JsonResponse {}
 
   public record Partnership(String partnership, String name) {}
 }

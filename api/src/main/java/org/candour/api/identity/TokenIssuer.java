@@ -18,10 +18,10 @@ import org.candour.tenancy.PersonId;
  */
 public final class TokenIssuer {
   /** The lifetime of a token. */
-  public static final Duration HOLDS = Duration.ofHours(12);
+  public static final Duration LIFETIME = Duration.ofHours(12);
 
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
-  private static final String HEADER = part("{\"alg\":\"RS256\",\"typ\":\"JWT\"}");
+  private static final String HEADER = base64Url("{\"alg\":\"RS256\",\"typ\":\"JWT\"}");
 
   private final PrivateKey key;
   private final String issuer;
@@ -49,8 +49,8 @@ public final class TokenIssuer {
                 quoted(person.value()),
                 quoted(UUID.randomUUID().toString()),
                 now.getEpochSecond(),
-                now.plus(HOLDS).getEpochSecond());
-    String signed = HEADER + "." + part(claims);
+                now.plus(LIFETIME).getEpochSecond());
+    String signed = HEADER + "." + base64Url(claims);
     return signed + "." + BASE64.encodeToString(sign(signed));
   }
 
@@ -74,7 +74,7 @@ public final class TokenIssuer {
     }
   }
 
-  private static String part(String json) {
+  private static String base64Url(String json) {
     return BASE64.encodeToString(json.getBytes(StandardCharsets.UTF_8));
   }
 

@@ -6,19 +6,19 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.candour.time.At;
-import org.candour.time.Civil;
-import org.candour.time.On;
-import org.candour.time.When;
+import org.candour.time.AtInstant;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
+import org.candour.time.OnDate;
 
 /** Parses and formats dates and instants in ISO 8601. An instant must have a UTC offset. */
 public final class JsonTimes {
   /** The format hint shown in error messages. */
-  public static final String ASKED =
+  public static final String FORMAT_HINT =
       "Send a day such as 2026-01-14, or a time with its offset such as 2026-01-14T09:15:00Z.";
 
   /** The allowed range of years, as text. */
-  static final String YEARS = When.FIRST_YEAR + " to " + When.LAST_GIVEN;
+  static final String YEARS = EventTime.FIRST_YEAR + " to " + EventTime.LAST_GIVEN;
 
   private JsonTimes() {}
 
@@ -26,15 +26,15 @@ public final class JsonTimes {
    * Parses a date or an instant, truncated to microseconds. Returns empty if it is invalid or the
    * year is out of range.
    */
-  public static Optional<When> read(String text) {
-    return day(text).<When>map(On::new).or(() -> instant(text).map(At::new));
+  public static Optional<EventTime> read(String text) {
+    return day(text).<EventTime>map(OnDate::new).or(() -> instant(text).map(AtInstant::new));
   }
 
   /**
    * Parses a date such as 2026-01-14. Returns empty if it is invalid or the year is out of range.
    */
   public static Optional<LocalDate> day(String text) {
-    return anyDay(text).filter(day -> When.mayBeGiven(day.getYear()));
+    return anyDay(text).filter(day -> EventTime.isValidInputYear(day.getYear()));
   }
 
   private static Optional<LocalDate> anyDay(String text) {
@@ -49,14 +49,14 @@ public final class JsonTimes {
    * Parses an instant. The offset is required, because a local time would be an hour out in summer.
    */
   public static Optional<Instant> instant(String text) {
-    return anyInstant(text).filter(i -> When.mayBeGiven(Civil.dayOf(i).getYear()));
+    return anyInstant(text).filter(i -> EventTime.isValidInputYear(LondonTime.dayOf(i).getYear()));
   }
 
   private static Optional<Instant> anyInstant(String text) {
     try {
       Instant instant = OffsetDateTime.parse(text).toInstant().truncatedTo(ChronoUnit.MICROS);
       // throws for extreme instants that have no date in London time
-      Civil.dayOf(instant);
+      LondonTime.dayOf(instant);
       return Optional.of(instant);
     } catch (DateTimeException | ArithmeticException e) {
       return Optional.empty();
@@ -64,14 +64,14 @@ public final class JsonTimes {
   }
 
   /** Explains why the text was rejected as a date or time. */
-  static String wrongWith(String text, String what) {
+  static String errorMessage(String text, String what) {
     return anyDay(text).isPresent() || anyInstant(text).isPresent()
         ? "must lie in the years " + YEARS + "."
         : "is not a " + what + " that exists.";
   }
 
   /** Formats a date or instant in ISO 8601. */
-  public static String write(When when) {
-    return when instanceof At at ? at.instant().toString() : when.day().toString();
+  public static String write(EventTime when) {
+    return when instanceof AtInstant at ? at.instant().toString() : when.day().toString();
   }
 }

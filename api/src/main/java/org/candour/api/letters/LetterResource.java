@@ -8,18 +8,18 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.letters.LetterKind;
 import org.candour.edge.Heavy;
-import org.candour.edge.LetterAnswer;
+import org.candour.edge.LetterDownloadResponse;
 
 /** REST endpoint that generates a draft letter about a review as a Word document. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/letters/{letter}")
 @RequestScoped
 public class LetterResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /**
@@ -36,8 +36,10 @@ public class LetterResource {
     return LetterKind.of(letter)
         .flatMap(
             kind ->
-                casework.letters().write(callers.in(partnership), reference, review, kind, agency))
-        .map(LetterAnswer::of)
-        .orElseThrow(Stopped::notFound);
+                casework
+                    .letters()
+                    .write(callers.tenantUser(partnership), reference, review, kind, agency))
+        .map(LetterDownloadResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 }

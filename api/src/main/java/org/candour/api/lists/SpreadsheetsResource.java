@@ -12,29 +12,29 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Params;
-import org.candour.api.json.BadInput;
-import org.candour.api.json.Codes;
-import org.candour.api.problem.Stopped;
-import org.candour.api.scrutiny.Periods;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.QueryParams;
+import org.candour.api.json.InvalidRequestException;
+import org.candour.api.json.WireCodes;
+import org.candour.api.problem.ProblemException;
+import org.candour.api.scrutiny.ReportingPeriodParser;
 import org.candour.casework.Casework;
-import org.candour.casework.actions.ActionsWanted;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Lists;
-import org.candour.edge.ListAnswer;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
-import org.candour.scrutiny.Scrutiny;
+import org.candour.casework.actions.ActionSearchCriteria;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.ListRows;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.edge.WorkbookDownload;
+import org.candour.scrutiny.ScrutinyStatisticsService;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint that exports whole lists as spreadsheets, without paging. */
 @Path("partnerships/{partnership}/spreadsheets")
 @RequestScoped
 public class SpreadsheetsResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
-  @Inject Scrutiny scrutiny;
+  @Inject ScrutinyStatisticsService scrutiny;
   @Inject InstantSource clock;
 
   @PathParam("partnership")
@@ -43,35 +43,41 @@ public class SpreadsheetsResource {
   /** Exports cases, newest first; {@code text} filters by reference prefix. */
   @GET
   @Path("cases")
-  @Paced(Pace.EXPORT)
+  @RateLimited(RateLimit.EXPORT)
   public Response cases(@QueryParam("text") @DefaultValue("") String text) {
-    return ListAnswer.of(casework.lists().casesFile(who(), text, List.of()));
+    return WorkbookDownload.of(casework.lists().casesFile(tenantUser(), text, List.of()));
   }
 
   /** Exports deadlines, soonest first. */
   @GET
   @Path("deadlines")
-  @Paced(Pace.EXPORT)
+  @RateLimited(RateLimit.EXPORT)
   public Response deadlines(
-      @QueryParam("mine") @Nullable String mine,
+      @QueryParam("mine") @Nullable String mineParam,
       @QueryParam("due") @DefaultValue("all") String due) {
-    Lists.Wanted wanted =
-        new Lists.Wanted(Params.yes("mine", mine), one("due", due, Lists.Wanted.Due.class));
-    return ListAnswer.of(casework.lists().dueFile(who(), wanted));
+    ListRows.WorkFilter wanted =
+        new ListRows.WorkFilter(
+            QueryParams.flag("mine", mineParam),
+            parseEnum("due", due, ListRows.WorkFilter.Due.class));
+    return WorkbookDownload.of(casework.lists().dueFile(tenantUser(), wanted));
   }
 
   /** Exports the actions arising from reviews. */
   @GET
   @Path("actions")
-  @Paced(Pace.EXPORT)
+  @RateLimited(RateLimit.EXPORT)
   public Response actions(
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("type") @DefaultValue("") String type,
       @QueryParam("which") @DefaultValue("open") String which,
       @QueryParam("text") @DefaultValue("") String text) {
-    ActionsWanted wanted =
-        new ActionsWanted(agency, type, one("which", which, ActionsWanted.Which.class), text);
-    return ListAnswer.of(casework.actions().file(who(), wanted));
+    ActionSearchCriteria wanted =
+        new ActionSearchCriteria(
+            agency,
+            type,
+            parseEnum("which", which, ActionSearchCriteria.ProgressFilter.class),
+            text);
+    return WorkbookDownload.of(casework.actions().file(tenantUser(), wanted));
   }
 
   /**
@@ -80,25 +86,26 @@ public class SpreadsheetsResource {
    */
   @GET
   @Path("figures")
-  @Paced(Pace.COMPARISON)
+  @RateLimited(RateLimit.COMPARISON)
   public Response figures(
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
     return scrutiny
-        .file(who(), Periods.of(from, to, clock.instant()), Optional.empty())
-        .map(ListAnswer::of)
-        .orElseThrow(Stopped::notFound);
+        .spreadsheet(
+            tenantUser(), ReportingPeriodParser.of(from, to, clock.instant()), Optional.empty())
+        .map(WorkbookDownload::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
-  private Who who() {
+  private TenantUser tenantUser() {
     return callers.caller(partnership).who();
   }
 
-  private static <E extends Enum<E>> E one(String name, String given, Class<E> type) {
-    Map<String, E> all = Codes.all(type);
+  private static <E extends Enum<E>> E parseEnum(String name, String given, Class<E> type) {
+    Map<String, E> all = WireCodes.all(type);
     return Optional.ofNullable(all.get(given))
         .orElseThrow(
             () ->
-                BadInput.of(
+                InvalidRequestException.of(
                     name, "“" + name + "” takes one of " + String.join(", ", all.keySet()) + "."));
   }
 }

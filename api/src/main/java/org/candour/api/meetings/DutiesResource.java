@@ -13,15 +13,15 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.json.JsonBody;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.meetings.BodyView;
 
 /** REST endpoint for viewing duties outside any review and recording their completion. */
@@ -29,18 +29,19 @@ import org.candour.casework.meetings.BodyView;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class DutiesResource {
-  private static final Settled<BodyView> SETTLED = new Settled<>(BodyBody::of, BodyView::tag);
+  private static final OutcomeResponses<BodyView> RESPONSES =
+      new OutcomeResponses<>(BodyResponse::of, BodyView::tag);
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Lists all such duties. */
   @GET
   public Duties list(@PathParam("partnership") String partnership) {
-    Who who = callers.caller(partnership).who();
+    TenantUser who = callers.caller(partnership).who();
     return new Duties(
         casework.duties().all(who).stream()
-            .flatMap(view -> StandingDutyBody.all(view).stream())
+            .flatMap(view -> StandingDutyResponse.all(view).stream())
             .toList());
   }
 
@@ -51,21 +52,21 @@ public class DutiesResource {
   public Response record(
       @PathParam("partnership") String partnership,
       @PathParam("duty") String duty,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers) {
-    Who who = callers.in(partnership);
-    Command command = MeetingForms.duty(form, duty);
-    Terms terms = new TermsOf(headers).in(form);
-    form.done();
+    TenantUser who = callers.tenantUser(partnership);
+    Command command = MeetingCommandParser.duty(form, duty);
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
     if (command instanceof Command.Erase erases) {
-      return SETTLED.answer(casework.duties().erased(who, duty, erases, terms));
+      return RESPONSES.toResponse(casework.duties().erase(who, duty, erases, terms));
     }
-    return SETTLED.answer(
+    return RESPONSES.toResponse(
         command instanceof Command.TakeBackDuty takesBack
-            ? casework.duties().takenBack(who, takesBack, terms)
-            : casework.duties().done(who, (Command.DoDuty) command, terms));
+            ? casework.duties().withdraw(who, takesBack, terms)
+            : casework.duties().recordDone(who, (Command.DoDuty) command, terms));
   }
 
   /** The duties, ordered by the body they belong to. */
-  public record Duties(List<StandingDutyBody> duties) implements JsonBody {}
+  public record Duties(List<StandingDutyResponse> duties) implements JsonResponse {}
 }

@@ -14,45 +14,47 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.json.JsonBody;
-import org.candour.api.problem.Stopped;
-import org.candour.api.view.MeetingRowBody;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
+import org.candour.api.view.MeetingRowResponse;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.meetings.AttendedRow;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.meetings.BodyView;
 import org.candour.casework.meetings.MeetingView;
+import org.candour.casework.meetings.MemberAttendanceRow;
 import org.candour.casework.request.Caller;
-import org.candour.edge.AtMost;
+import org.candour.edge.MaxBodySize;
 
 /** REST endpoint for a partnership's bodies and their meetings. */
 @Path("partnerships/{partnership}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class MeetingsResource {
-  private static final Settled<MeetingView> SETTLED =
-      new Settled<>(MeetingBody::of, MeetingView::tag);
+  private static final OutcomeResponses<MeetingView> MEETING_RESPONSES =
+      new OutcomeResponses<>(MeetingResponse::of, MeetingView::tag);
 
-  private static final Settled<BodyView> BODY = new Settled<>(BodyBody::of, BodyView::tag);
+  private static final OutcomeResponses<BodyView> BODY_RESPONSES =
+      new OutcomeResponses<>(BodyResponse::of, BodyView::tag);
 
   /** Body size limit in bytes. A decision may contain several narratives. */
-  private static final int NARRATIVES = 256 * 1024;
+  private static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Lists the meetings of all bodies. */
   @GET
   @Path("meetings")
   public Meetings list(@PathParam("partnership") String partnership) {
-    Who who = callers.caller(partnership).who();
-    return new Meetings(casework.lists().meetings(who).stream().map(MeetingRowBody::of).toList());
+    TenantUser who = callers.caller(partnership).who();
+    return new Meetings(
+        casework.lists().meetings(who).stream().map(MeetingRowResponse::of).toList());
   }
 
   /** Lists the bodies in the framework in force. */
@@ -61,7 +63,7 @@ public class MeetingsResource {
   public Bodies bodies(@PathParam("partnership") String partnership) {
     return new Bodies(
         callers.caller(partnership).framework().bodies().values().stream()
-            .map(its -> new BodyRow(its.body().id(), its.body().name()))
+            .map(constitution -> new BodyRow(constitution.body().id(), constitution.body().name()))
             .toList());
   }
 
@@ -72,9 +74,9 @@ public class MeetingsResource {
       @PathParam("partnership") String partnership, @PathParam("body") String body) {
     return casework
         .duties()
-        .of(callers.in(partnership), body)
-        .map(view -> BODY.ok(view).build())
-        .orElseThrow(Stopped::notFound);
+        .of(callers.tenantUser(partnership), body)
+        .map(view -> BODY_RESPONSES.ok(view).build())
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Returns the attendance record of a body's members. */
@@ -84,7 +86,7 @@ public class MeetingsResource {
       @PathParam("partnership") String partnership, @PathParam("body") String body) {
     Caller caller = callers.caller(partnership);
     if (caller.framework().body(body).isEmpty()) {
-      throw Stopped.notFound();
+      throw ProblemException.notFound();
     }
     return new Attendance(casework.meetings().attendance(caller.who(), body));
   }
@@ -96,14 +98,14 @@ public class MeetingsResource {
   public Response call(
       @PathParam("partnership") String partnership,
       @PathParam("body") String body,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers,
       @Context UriInfo here) {
-    Who who = callers.in(partnership);
-    Command.CallMeeting calls = MeetingForms.call(form, body);
-    Terms terms = new TermsOf(headers).in(form);
-    form.done();
-    return SETTLED.created(
+    TenantUser who = callers.tenantUser(partnership);
+    Command.CallMeeting calls = MeetingCommandParser.call(form, body);
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
+    return MEETING_RESPONSES.created(
         casework.meetings().call(who, body, calls.startsAt(), calls.mode(), terms),
         here,
         view -> view.standing().meeting());
@@ -112,43 +114,51 @@ public class MeetingsResource {
   /** Returns a meeting with its items, its attendance and each item's quorum. */
   @GET
   @Path("bodies/{body}/meetings/{meeting}")
-  public Response one(
+  public Response get(
       @PathParam("partnership") String partnership,
       @PathParam("body") String body,
       @PathParam("meeting") String meeting) {
     return casework
         .meetings()
-        .view(callers.in(partnership), body, meeting)
-        .map(view -> SETTLED.ok(view).build())
-        .orElseThrow(Stopped::notFound);
+        .view(callers.tenantUser(partnership), body, meeting)
+        .map(view -> MEETING_RESPONSES.ok(view).build())
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Executes the meeting command selected by {@code do}. */
   @POST
   @Path("bodies/{body}/meetings/{meeting}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVES)
+  @MaxBodySize(MAX_BODY_BYTES)
   public Response record(
       @PathParam("partnership") String partnership,
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers) {
-    Who who = callers.in(partnership);
-    MeetingView view = casework.meetings().view(who, body, meeting).orElseThrow(Stopped::notFound);
-    Command.OnMeeting command = MeetingForms.read(form, view.framework());
-    Terms terms = new TermsOf(headers).in(form);
-    form.done();
-    return SETTLED.answer(
-        casework.meetings().on(who, body, meeting, command, TermsOf.resting(command, terms)));
+    TenantUser who = callers.tenantUser(partnership);
+    MeetingView view =
+        casework.meetings().view(who, body, meeting).orElseThrow(ProblemException::notFound);
+    Command.OnMeeting command = MeetingCommandParser.read(form, view.framework());
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
+    return MEETING_RESPONSES.toResponse(
+        casework
+            .meetings()
+            .execute(
+                who,
+                body,
+                meeting,
+                command,
+                CommandOptionsParser.checkIfMatchPresent(command, terms)));
   }
 
   /** Members' attendance over the last twelve months. */
-  public record Attendance(List<AttendedRow> members) implements JsonBody {}
+  public record Attendance(List<MemberAttendanceRow> members) implements JsonResponse {}
 
-  public record Bodies(List<BodyRow> bodies) implements JsonBody {}
+  public record Bodies(List<BodyRow> bodies) implements JsonResponse {}
 
   public record BodyRow(String body, String name) {}
 
-  public record Meetings(List<MeetingRowBody> meetings) implements JsonBody {}
+  public record Meetings(List<MeetingRowResponse> meetings) implements JsonResponse {}
 }

@@ -13,21 +13,21 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.minutes.MinutesBody.WaitingMinutes;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.minutes.MinutesResponse.WaitingMinutes;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.minutes.MinutesPaper;
 import org.candour.casework.minutes.MinutesView;
-import org.candour.edge.AtMost;
 import org.candour.edge.Heavy;
-import org.candour.edge.PaperAnswer;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.PaperDownload;
 
 /** REST endpoint for meeting minutes. */
 @Path("partnerships/{partnership}")
@@ -36,15 +36,15 @@ import org.candour.edge.PaperAnswer;
 public class MinutesResource {
   private static final String MEETING = "bodies/{body}/meetings/{meeting}/minutes";
 
-  private static final Settled<MinutesView> SETTLED =
-      new Settled<>(MinutesBody::of, MinutesView::tag);
+  private static final OutcomeResponses<MinutesView> RESPONSES =
+      new OutcomeResponses<>(MinutesResponse::of, MinutesView::tag);
 
   /** Body size limit in bytes, enough for one section's narrative. */
-  private static final int NARRATIVE = 128 * 1024;
+  private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
-  @Inject PaperAnswer papers;
+  @Inject PaperDownload papers;
 
   @PathParam("partnership")
   String partnership = "";
@@ -53,32 +53,32 @@ public class MinutesResource {
   @GET
   @Path("minutes")
   public WaitingMinutes waiting() {
-    return MinutesBody.of(casework.minutes().waiting(callers.caller(partnership).who()));
+    return MinutesResponse.of(casework.minutes().waiting(callers.caller(partnership).who()));
   }
 
   /** Returns the latest version available to the caller. */
   @GET
   @Path(MEETING)
   public Response newest(@PathParam("body") String body, @PathParam("meeting") String meeting) {
-    return SETTLED.ok(view(body, meeting, Optional.empty())).build();
+    return RESPONSES.ok(view(body, meeting, Optional.empty())).build();
   }
 
   /** Edits, sends, confirms or returns the minutes, as selected by {@code do}. */
   @POST
   @Path(MEETING + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVE)
+  @MaxBodySize(MAX_BODY_BYTES)
   public Response write(
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers) {
-    Who who = callers.in(partnership);
+    TenantUser who = callers.tenantUser(partnership);
     view(body, meeting, Optional.empty());
-    Command.OnMinutes command = MinutesForms.read(form);
-    Terms terms = new TermsOf(headers).in(form);
-    form.done();
-    return SETTLED.answer(casework.minutes().on(who, body, meeting, command, terms));
+    Command.OnMinutes command = MinutesCommandParser.read(form);
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
+    return RESPONSES.toResponse(casework.minutes().execute(who, body, meeting, command, terms));
   }
 
   /** Returns the given version. */
@@ -88,7 +88,7 @@ public class MinutesResource {
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
       @PathParam("version") int version) {
-    return SETTLED.ok(view(body, meeting, Optional.of(version))).build();
+    return RESPONSES.ok(view(body, meeting, Optional.of(version))).build();
   }
 
   /** Returns a version as a tagged PDF. */
@@ -118,7 +118,7 @@ public class MinutesResource {
   private MinutesView view(String body, String meeting, Optional<Integer> version) {
     return casework
         .minutes()
-        .view(callers.in(partnership), body, meeting, version)
-        .orElseThrow(Stopped::notFound);
+        .view(callers.tenantUser(partnership), body, meeting, version)
+        .orElseThrow(ProblemException::notFound);
   }
 }

@@ -14,17 +14,17 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.json.Form;
-import org.candour.api.json.JsonBody;
-import org.candour.api.problem.Stopped;
-import org.candour.casework.secret.MadeLink;
-import org.candour.edge.PublicAddress;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
+import org.candour.casework.secret.IssuedInvitationLink;
+import org.candour.edge.PublicUrl;
 import org.candour.operating.NewPartnership;
-import org.candour.operating.OpenPartnership;
-import org.candour.operating.Operating;
-import org.candour.operating.OperatorDesk;
+import org.candour.operating.OperatorAccessService;
+import org.candour.operating.TenantAdminService;
+import org.candour.operating.TenantSummary;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -34,79 +34,88 @@ import org.candour.tenancy.PartnershipId;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class OperatorResource {
-  @Inject ApiCallers callers;
-  @Inject Operating operating;
+  @Inject ApiCallerResolver callers;
+  @Inject OperatorAccessService operating;
 
   /** Lists all partnerships by name. */
   @GET
-  public OpenPartnerships all() {
-    return new OpenPartnerships(desk().all().stream().map(OperatorResource::row).toList());
+  public OpenPartnerships list() {
+    return new OpenPartnerships(adminService().all().stream().map(OperatorResource::row).toList());
   }
 
-  private static Row row(OpenPartnership one) {
-    return new Row(one.id().value(), one.name(), one.opened(), one.closed());
+  private static Row row(TenantSummary tenantSummary) {
+    return new Row(
+        tenantSummary.id().value(),
+        tenantSummary.name(),
+        tenantSummary.opened(),
+        tenantSummary.closed());
   }
 
   /** Creates a partnership, which is open immediately. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response open(Form form) {
+  public Response open(JsonRequest form) {
     NewPartnership wanted =
         new NewPartnership(
             form.text("name"),
             form.text("region"),
             form.text("template"),
-            new NewPartnership.FirstRunner(
+            new NewPartnership.FirstAdministrator(
                 form.text("person"), form.text("agency"), form.text("post")));
-    form.done();
-    return Settled.plainly(desk().open(wanted), Response.Status.CREATED, LinkBody::of);
+    form.validate();
+    return OutcomeResponses.withoutETag(
+        adminService().open(wanted), Response.Status.CREATED, LinkResponse::of);
   }
 
   /** Issues a new invitation link for the first administrator, invalidating the previous one. */
   @POST
   @Path("{opened}/link")
-  public Response link(@PathParam("opened") String opened) {
-    return Settled.plainly(desk().linkAnew(id(opened)), Response.Status.CREATED, LinkBody::of);
+  public Response reissueLink(@PathParam("opened") String opened) {
+    return OutcomeResponses.withoutETag(
+        adminService().reissueLink(id(opened)), Response.Status.CREATED, LinkResponse::of);
   }
 
   /** Closes or reopens a partnership. */
   @POST
   @Path("{opened}/closing")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response close(@PathParam("opened") String opened, Form form) {
-    boolean closed = form.yes("closed");
-    form.done();
-    return Settled.plainly(
-        desk().close(id(opened), closed), Response.Status.OK, changed -> new Closing(closed));
+  public Response close(@PathParam("opened") String opened, JsonRequest form) {
+    boolean closed = form.flag("closed");
+    form.validate();
+    return OutcomeResponses.withoutETag(
+        adminService().close(id(opened), closed),
+        Response.Status.OK,
+        changed -> new Closing(closed));
   }
 
-  private OperatorDesk desk() {
-    return operating.as(callers.person()).orElseThrow(Stopped::notFound);
+  private TenantAdminService adminService() {
+    return operating.adminServiceFor(callers.person()).orElseThrow(ProblemException::notFound);
   }
 
   private static PartnershipId id(String opened) {
     try {
       return new PartnershipId(opened);
     } catch (IllegalArgumentException notOne) {
-      throw Stopped.notFound();
+      throw ProblemException.notFound();
     }
   }
 
   /** The partnerships hosted by the service. */
-  public record OpenPartnerships(List<Row> partnerships) implements JsonBody {}
+  public record OpenPartnerships(List<Row> partnerships) implements JsonResponse {}
 
   /** A partnership's name and dates, with none of its data. */
   public record Row(String partnership, String name, Instant opened, Optional<Instant> closed) {}
 
   /** Whether a partnership is now closed. */
-  public record Closing(boolean closed) implements JsonBody {}
+  public record Closing(boolean closed) implements JsonResponse {}
 
   /** The invitation link for a partnership's first administrator. */
-  public record LinkBody(String partnership, String link, Instant until) implements JsonBody {
-    static LinkBody of(MadeLink made) {
-      return new LinkBody(
+  public record LinkResponse(String partnership, String link, Instant until)
+      implements JsonResponse {
+    static LinkResponse of(IssuedInvitationLink made) {
+      return new LinkResponse(
           made.partnership().value(),
-          PublicAddress.ofThisService().at(made.path()).map(URI::toString).orElse(made.path()),
+          PublicUrl.fromConfig().resolve(made.path()).map(URI::toString).orElse(made.path()),
           made.until());
     }
   }

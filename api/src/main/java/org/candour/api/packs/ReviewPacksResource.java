@@ -12,23 +12,23 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.json.Form;
-import org.candour.api.problem.Stopped;
-import org.candour.casework.packs.PackDesk;
-import org.candour.casework.packs.PackOf;
-import org.candour.edge.AtMost;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
+import org.candour.casework.packs.PackService;
+import org.candour.casework.packs.PackTarget;
 import org.candour.edge.Heavy;
-import org.candour.edge.PackAnswer;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.PackDownloadResponse;
 
 /** REST endpoint for a review's packs. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/packs")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ReviewPacksResource {
-  @Inject ApiCallers callers;
-  @Inject PackDesk desk;
+  @Inject ApiCallerResolver callers;
+  @Inject PackService desk;
 
   @PathParam("partnership")
   String partnership = "";
@@ -39,65 +39,65 @@ public class ReviewPacksResource {
   @PathParam("review")
   String review = "";
 
-  private PackOf of() {
-    return new PackOf.OfReview(reference, review);
+  private PackTarget of() {
+    return new PackTarget.OfReview(reference, review);
   }
 
   @GET
   @Heavy
-  public PacksBody list() {
-    return desk.list(callers.in(partnership), of())
-        .map(PacksBody::of)
-        .orElseThrow(Stopped::notFound);
+  public PacksResponse list() {
+    return desk.list(callers.tenantUser(partnership), of())
+        .map(PacksResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Creates a pack from the material not yet in one. */
   @POST
   @Heavy
-  public Response make(@Context UriInfo here) {
-    return Settled.made(
-        desk.make(callers.in(partnership), of()),
+  public Response create(@Context UriInfo here) {
+    return OutcomeResponses.createdWithoutETag(
+        desk.make(callers.tenantUser(partnership), of()),
         here,
         view -> Integer.toString(view.packs().size()),
-        PacksBody::of);
+        PacksResponse::of);
   }
 
   @GET
   @Path("{number}")
   @Heavy
-  public PackBody one(@PathParam("number") int number) {
-    return desk.view(callers.in(partnership), of(), number)
-        .map(PackBody::of)
-        .orElseThrow(Stopped::notFound);
+  public PackResponse get(@PathParam("number") int number) {
+    return desk.view(callers.tenantUser(partnership), of(), number)
+        .map(PackResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Saves the caller's private note on a part of the pack. */
   @POST
   @Path("{number}/notes")
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(PackNotes.LARGEST)
+  @MaxBodySize(PackNoteRequestHandler.MAX_BODY_BYTES)
   @Heavy
-  public PackBody note(@PathParam("number") int number, Form form) {
-    return PackNotes.keep(desk, callers.in(partnership), of(), number, form);
+  public PackResponse note(@PathParam("number") int number, JsonRequest form) {
+    return PackNoteRequestHandler.save(desk, callers.tenantUser(partnership), of(), number, form);
   }
 
   /** Requests generation of the PDF. */
   @POST
   @Path("{number}/pdf")
   @Heavy
-  public PackBody ask(@PathParam("number") int number) {
-    return desk.ask(callers.in(partnership), of(), number)
-        .map(PackBody::of)
-        .orElseThrow(Stopped::notFound);
+  public PackResponse requestPdf(@PathParam("number") int number) {
+    return desk.requestPdf(callers.tenantUser(partnership), of(), number)
+        .map(PackResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Downloads the PDF once it has been generated. */
   @GET
   @Path("{number}/pdf")
   @Produces(MediaType.WILDCARD)
-  public Response file(@PathParam("number") int number) {
-    return desk.open(callers.in(partnership), of(), number)
-        .map(PackAnswer::of)
-        .orElseThrow(Stopped::notFound);
+  public Response downloadPdf(@PathParam("number") int number) {
+    return desk.open(callers.tenantUser(partnership), of(), number)
+        .map(PackDownloadResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 }

@@ -11,17 +11,17 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.json.Form;
-import org.candour.api.json.JsonBody;
-import org.candour.api.json.LaterCodes;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.ApiVersionFallbacks;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
 import org.candour.casework.command.Outcome;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
-import org.candour.operating.Joining;
-import org.candour.operating.Joining.Invited;
-import org.candour.operating.Joining.Standing;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.operating.InvitationLinkService;
+import org.candour.operating.InvitationLinkService.InvitationDetails;
+import org.candour.operating.InvitationLinkService.Standing;
 
 /** REST endpoint with which the caller accepts an invitation to a partnership. */
 @Path("join")
@@ -29,8 +29,8 @@ import org.candour.operating.Joining.Standing;
 @RequestScoped
 public class JoinResource {
 
-  @Inject ApiCallers callers;
-  @Inject Joining joining;
+  @Inject ApiCallerResolver callers;
+  @Inject InvitationLinkService joining;
 
   /**
    * The link is sent as it was received. An account that has to wait gets 202, or 422 if the client
@@ -38,28 +38,28 @@ public class JoinResource {
    */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @Paced(Pace.SIGN_IN)
-  public Response join(Form form, @Context HttpHeaders headers) {
+  @RateLimited(RateLimit.SIGN_IN)
+  public Response join(JsonRequest form, @Context HttpHeaders headers) {
     String[] parts = form.text("link").split("/", -1);
-    form.done();
+    form.validate();
     String partnership = parts.length < 2 ? "" : parts[parts.length - 2];
-    Invited invited =
+    InvitationDetails invited =
         joining.join(partnership, parts[parts.length - 1], callers.person(), callers.profile());
     if (invited.standing() == Standing.WAITING && knowsWaiting(headers)) {
       return Response.accepted(new Joined(partnership, true)).build();
     }
-    boolean in = invited.standing() == Standing.OPEN || invited.standing() == Standing.IN;
-    return Settled.plainly(
-        in ? new Outcome.Done<>(partnership) : new Outcome.Refused<>(invited.reasons()),
+    boolean joined = invited.standing() == Standing.OPEN || invited.standing() == Standing.IN;
+    return OutcomeResponses.withoutETag(
+        joined ? new Outcome.Done<>(partnership) : new Outcome.Refused<>(invited.reasons()),
         Response.Status.OK,
         id -> new Joined(id, false));
   }
 
   private static boolean knowsWaiting(HttpHeaders headers) {
-    String date = headers.getHeaderString(LaterCodes.HEADER);
-    return date != null && !LocalDate.parse(date).isBefore(LaterCodes.DECEMBER_26);
+    String date = headers.getHeaderString(ApiVersionFallbacks.HEADER);
+    return date != null && !LocalDate.parse(date).isBefore(ApiVersionFallbacks.DECEMBER_26);
   }
 
   /** The partnership that the caller has joined, or is waiting to join. */
-  public record Joined(String partnership, boolean awaitingConfirmation) implements JsonBody {}
+  public record Joined(String partnership, boolean awaitingConfirmation) implements JsonResponse {}
 }

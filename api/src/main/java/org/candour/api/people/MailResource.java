@@ -12,14 +12,14 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
+import org.candour.casework.command.CommandOptions;
 
 /**
  * REST endpoint for email preferences and undelivered emails. Its commands accept no command
@@ -29,17 +29,17 @@ import org.candour.casework.command.Terms;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class MailResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Returns the caller's preferences and, for the business unit, the undelivered emails. */
   @GET
-  public MailBody show(@PathParam("partnership") String partnership) {
+  public MailResponse show(@PathParam("partnership") String partnership) {
     return casework
         .mail()
-        .view(callers.in(partnership))
-        .map(MailBody::of)
-        .orElseThrow(Stopped::notFound);
+        .view(callers.tenantUser(partnership))
+        .map(MailResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Chooses between a daily digest and individual emails. */
@@ -47,26 +47,30 @@ public class MailResource {
   @Path("choice")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response choose(
-      @PathParam("partnership") String partnership, Form form, @Context HttpHeaders headers) {
-    return answer(partnership, new Command.ChooseMail(form.yes("daily")), form, headers);
+      @PathParam("partnership") String partnership,
+      JsonRequest form,
+      @Context HttpHeaders headers) {
+    return execute(partnership, new Command.ChooseMail(form.flag("daily")), form, headers);
   }
 
   /** Retries an undelivered email. */
   @POST
   @Path("again")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response again(
-      @PathParam("partnership") String partnership, Form form, @Context HttpHeaders headers) {
-    return answer(partnership, new Command.SendAgain(form.text("mail")), form, headers);
+  public Response resend(
+      @PathParam("partnership") String partnership,
+      JsonRequest form,
+      @Context HttpHeaders headers) {
+    return execute(partnership, new Command.SendAgain(form.text("mail")), form, headers);
   }
 
-  private Response answer(
-      String partnership, Command.OnMail command, Form form, HttpHeaders headers) {
-    Terms terms = new TermsOf(headers).now();
-    form.done();
-    return Settled.plainly(
-        casework.mail().on(callers.in(partnership), command, terms),
+  private Response execute(
+      String partnership, Command.OnMail command, JsonRequest form, HttpHeaders headers) {
+    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    form.validate();
+    return OutcomeResponses.withoutETag(
+        casework.mail().execute(callers.tenantUser(partnership), command, terms),
         Response.Status.OK,
-        MailBody::of);
+        MailResponse::of);
   }
 }

@@ -19,23 +19,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Params;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.json.JsonBody;
-import org.candour.api.problem.Stopped;
-import org.candour.api.view.ChainCheck;
-import org.candour.api.view.EntryBody;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.edge.QueryParams;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
+import org.candour.api.view.HashChainCheckResponse;
+import org.candour.api.view.JournalEntryResponse;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.people.PeopleView;
 import org.candour.casework.record.PeopleHistory;
 import org.candour.casework.store.StoredEntry;
-import org.candour.edge.AtMost;
+import org.candour.edge.MaxBodySize;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
@@ -47,9 +47,9 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PeopleResource {
   /** Body size limit in bytes. A declaration about a person may contain a narrative. */
-  private static final int NARRATIVES = 64 * 1024;
+  private static final int MAX_BODY_BYTES = 64 * 1024;
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
   @Inject Config config;
 
@@ -60,21 +60,21 @@ public class PeopleResource {
   @GET
   public Response list(
       @PathParam("partnership") String partnership, @QueryParam("day") @Nullable String day) {
-    Who who = callers.in(partnership);
+    TenantUser who = callers.tenantUser(partnership);
     return casework
         .people()
-        .view(who, Params.day("day", day))
-        .map(view -> settled(who).ok(view).build())
-        .orElseThrow(Stopped::notFound);
+        .view(who, QueryParams.day("day", day))
+        .map(view -> responses(who).ok(view).build())
+        .orElseThrow(ProblemException::notFound);
   }
 
   /**
    * Builds responses that look up unassigned tasks lazily, so that they reflect the entry just
    * recorded.
    */
-  private Settled<PeopleView> settled(Who who) {
-    return new Settled<>(
-        view -> PeopleBody.of(view, who.person(), casework.lists().dueWithNobody(who)),
+  private OutcomeResponses<PeopleView> responses(TenantUser who) {
+    return new OutcomeResponses<>(
+        view -> PeopleResponse.of(view, who.person(), casework.lists().unassignedWork(who)),
         PeopleView::tag);
   }
 
@@ -82,16 +82,22 @@ public class PeopleResource {
   @POST
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVES)
+  @MaxBodySize(MAX_BODY_BYTES)
   public Response record(
-      @PathParam("partnership") String partnership, Form form, @Context HttpHeaders headers) {
-    Who who = callers.in(partnership);
+      @PathParam("partnership") String partnership,
+      JsonRequest form,
+      @Context HttpHeaders headers) {
+    TenantUser who = callers.tenantUser(partnership);
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     Command.OnPeople command =
-        PeopleForms.read(form, callers.caller(partnership).framework(), handsOver);
-    Terms terms = new TermsOf(headers).in(form);
-    form.done();
-    return settled(who).answer(casework.people().on(who, command, TermsOf.resting(command, terms)));
+        PeopleCommandParser.read(form, callers.caller(partnership).framework(), handsOver);
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
+    return responses(who)
+        .toResponse(
+            casework
+                .people()
+                .execute(who, command, CommandOptionsParser.checkIfMatchPresent(command, terms)));
   }
 
   /** Returns the partnership's own journal in order, optionally only after a sequence number. */
@@ -99,20 +105,23 @@ public class PeopleResource {
   @Path("journal")
   public Journal journal(
       @PathParam("partnership") String partnership, @QueryParam("since") @Nullable String since) {
-    long after = Params.counter("since", since);
+    long after = QueryParams.nonNegative("since", since);
     PeopleHistory history =
-        casework.record().ofPartnership(callers.in(partnership)).orElseThrow(Stopped::notFound);
+        casework
+            .record()
+            .ofPartnership(callers.tenantUser(partnership))
+            .orElseThrow(ProblemException::notFound);
     Map<Long, StoredEntry> stored =
         history.stored().stream()
             .collect(Collectors.toMap(StoredEntry::place, Function.identity()));
     return new Journal(
-        ChainCheck.of(history.chainHolds()),
+        HashChainCheckResponse.of(history.chainHolds()),
         history.entries().stream()
             .filter(entry -> entry.place() > after)
             .map(
                 entry -> {
                   StoredEntry kept = Objects.requireNonNull(stored.get(entry.place()));
-                  return EntryBody.of(
+                  return JournalEntryResponse.of(
                       entry,
                       history.people().names(),
                       Optional.of(kept.previous().hex()),
@@ -122,5 +131,6 @@ public class PeopleResource {
   }
 
   /** The partnership's own journal. */
-  public record Journal(ChainCheck chain, List<EntryBody> entries) implements JsonBody {}
+  public record Journal(HashChainCheckResponse chain, List<JournalEntryResponse> entries)
+      implements JsonResponse {}
 }

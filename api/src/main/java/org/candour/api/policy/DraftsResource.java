@@ -21,25 +21,25 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.BadInput;
-import org.candour.api.json.Form;
-import org.candour.api.json.JsonBody;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.InvalidRequestException;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Command.OnPolicy;
-import org.candour.casework.command.Who;
-import org.candour.casework.policy.AsideDraft;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.policy.DraftView;
+import org.candour.casework.policy.SetAsideDraftView;
 import org.candour.casework.store.policy.PolicyText;
-import org.candour.config.defect.Defects;
-import org.candour.config.saved.SavedText;
-import org.candour.edge.AtMost;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.saved.SavedTextCleaner;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 
 /** REST endpoint for a partnership's policy drafts. Applies the same rules as the pages. */
 @Path("partnerships/{partnership}/drafts")
@@ -47,12 +47,13 @@ import org.candour.edge.Paced;
 @RequestScoped
 public class DraftsResource {
   private static final String YAML = "application/yaml";
-  private static final int LARGEST = 1024 * 1024;
-  private static final Settled<DraftView> SETTLED =
-      new Settled<>(DraftBody::of, draft -> Integer.toString(draft.draft().revision()));
+  private static final int MAX_BODY_BYTES = 1024 * 1024;
+  private static final OutcomeResponses<DraftView> RESPONSES =
+      new OutcomeResponses<>(
+          DraftResponse::of, draft -> Integer.toString(draft.draft().revision()));
 
   /** Parsers for the draft commands other than editing, by {@code do} value. */
-  private static final Map<String, BiFunction<Form, String, OnPolicy>> ACTS =
+  private static final Map<String, BiFunction<JsonRequest, String, OnPolicy>> ACTS =
       Map.of(
           "undo", DraftsResource::undo,
           "set-aside", (form, draft) -> new Command.SetDraftAside(draft),
@@ -60,14 +61,15 @@ public class DraftsResource {
               (form, draft) ->
                   new Command.ThrowAwayDrafts(
                       Map.of(
-                          draft, form.optionalPlace("revision").map(Math::toIntExact).orElse(0))),
+                          draft,
+                          form.optionalSequenceNumber("revision").map(Math::toIntExact).orElse(0))),
           "take-up", (form, draft) -> new Command.TakeUpDraft(draft),
           "update",
               (form, draft) ->
                   new Command.UpdateDraft(
                       draft, form.optionalOneOf("keeps", Map.of("ours", true, "theirs", false))));
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   @PathParam("partnership")
@@ -75,41 +77,46 @@ public class DraftsResource {
 
   /** Lists all drafts, newest first. */
   @GET
-  public DraftList all() {
-    Who who = callers.in(partnership);
+  public DraftList list() {
+    TenantUser who = callers.tenantUser(partnership);
     callers.caller(partnership);
     Map<String, String> left =
         casework.drafts().aside(who).stream()
-            .collect(Collectors.toMap(one -> one.draft().id(), AsideDraft::left));
+            .collect(Collectors.toMap(view -> view.draft().id(), SetAsideDraftView::left));
     return new DraftList(
         casework.drafts().all(who).stream()
-            .map(one -> DraftBody.DraftLine.of(one, left.getOrDefault(one.id(), "")))
+            .map(
+                draftRow ->
+                    DraftResponse.DraftLine.of(draftRow, left.getOrDefault(draftRow.id(), "")))
             .toList());
   }
 
   /** Begin one, with the version in force, another, a template or a bundled update. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response begin(Form form, @Context HttpHeaders headers, @Context UriInfo here) {
-    Who who = callers.in(partnership);
-    Optional<Integer> version = form.optionalPlace("version").map(Math::toIntExact);
+  public Response create(JsonRequest form, @Context HttpHeaders headers, @Context UriInfo here) {
+    TenantUser who = callers.tenantUser(partnership);
+    Optional<Integer> version = form.optionalSequenceNumber("version").map(Math::toIntExact);
     Optional<String> template = form.optionalText("template");
     if (version.isPresent() && template.isPresent()) {
-      form.fault("template", "cannot stand beside “version”.", "Send one of the two.");
+      form.addError("template", "cannot stand beside “version”.", "Send one of the two.");
     }
     Optional<Integer> bundled =
-        form.optionalPlace("bundled").map(number -> (int) Math.min(number, Integer.MAX_VALUE));
+        form.optionalSequenceNumber("bundled")
+            .map(number -> (int) Math.min(number, Integer.MAX_VALUE));
     if (bundled.isPresent() && (version.isPresent() || template.isPresent())) {
-      form.fault("bundled", "cannot be sent with “version” or “template”.", "Send only one.");
+      form.addError("bundled", "cannot be sent with “version” or “template”.", "Send only one.");
     }
-    form.done();
+    form.validate();
     OnPolicy begin =
         template
             .<OnPolicy>map(Command.BeginWithTemplate::new)
             .or(() -> bundled.map(Command.BeginWithBundledVersion::new))
             .orElseGet(() -> new Command.BeginDraft(version, Optional.empty()));
-    return SETTLED.created(
-        casework.drafts().on(who, begin, new TermsOf(headers).now()),
+    return RESPONSES.created(
+        casework
+            .drafts()
+            .execute(who, begin, new CommandOptionsParser(headers).idempotencyKeyOnly()),
         here,
         draft -> draft.draft().id());
   }
@@ -117,121 +124,134 @@ public class DraftsResource {
   /** Returns a draft with its text, validation errors and revisions. */
   @GET
   @Path("{draft}")
-  @Paced(Pace.POLICY)
-  public Response one(@PathParam("draft") String draft) {
-    return SETTLED.ok(found(draft)).build();
+  @RateLimited(RateLimit.POLICY)
+  public Response get(@PathParam("draft") String draft) {
+    return RESPONSES.ok(requireDraft(draft)).build();
   }
 
   /** Executes the command selected by {@code do}, such as undo, set aside or discard. */
   @POST
   @Path("{draft}")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response act(@PathParam("draft") String draft, Form form, @Context HttpHeaders headers) {
-    Who who = callers.in(partnership);
-    found(draft); // a missing draft gives 404 before the body is validated
+  public Response act(
+      @PathParam("draft") String draft, JsonRequest form, @Context HttpHeaders headers) {
+    TenantUser who = callers.tenantUser(partnership);
+    requireDraft(draft); // a missing draft gives 404 before the body is validated
     OnPolicy command =
         form.oneOf(
                 "do",
                 ACTS,
                 (rest, id) -> {
-                  rest.anythingGoes();
+                  rest.ignoreUnknownFields();
                   return new Command.SetDraftAside(id);
                 })
             .apply(form, draft);
-    form.done();
-    return SETTLED.answer(casework.drafts().on(who, command, new TermsOf(headers).now()));
+    form.validate();
+    return RESPONSES.toResponse(
+        casework
+            .drafts()
+            .execute(who, command, new CommandOptionsParser(headers).idempotencyKeyOnly()));
   }
 
   /** Replaces the policy text, based on the revision in {@code If-Match}. */
   @PUT
   @Path("{draft}/text")
   @Consumes(YAML)
-  @AtMost(LARGEST)
-  @Paced(Pace.POLICY)
+  @MaxBodySize(MAX_BODY_BYTES)
+  @RateLimited(RateLimit.POLICY)
   public Response text(
       @PathParam("draft") String draft, byte[] yaml, @Context HttpHeaders headers) {
-    return write(draft, headers, old -> new PolicyText(letters(yaml), old.examples()));
+    return write(draft, headers, old -> new PolicyText(decodeText(yaml), old.examples()));
   }
 
   /** Replaces the examples, based on the revision in {@code If-Match}. */
   @PUT
   @Path("{draft}/examples")
   @Consumes(YAML)
-  @AtMost(LARGEST)
-  @Paced(Pace.POLICY)
+  @MaxBodySize(MAX_BODY_BYTES)
+  @RateLimited(RateLimit.POLICY)
   public Response examples(
       @PathParam("draft") String draft, byte[] yaml, @Context HttpHeaders headers) {
-    return write(draft, headers, old -> new PolicyText(old.text(), letters(yaml)));
+    return write(draft, headers, old -> new PolicyText(old.text(), decodeText(yaml)));
   }
 
   /** Submits a draft for approval. Its examples are run first. */
   @POST
   @Path("{draft}/proposal")
   @Consumes(MediaType.APPLICATION_JSON)
-  @Paced(Pace.TRIAL)
-  public Response send(@PathParam("draft") String draft, Form form, @Context HttpHeaders headers) {
+  @RateLimited(RateLimit.TRIAL)
+  public Response send(
+      @PathParam("draft") String draft, JsonRequest form, @Context HttpHeaders headers) {
     int revision = form.number("revision");
     LocalDate from = form.day("inForceFrom");
     String summary = form.narrative("summary");
-    form.done();
-    return VersionBody.answered(
+    form.validate();
+    return PolicyVersionResponse.execute(
         casework.versions(),
-        callers.in(partnership),
+        callers.tenantUser(partnership),
         new Command.SendDraft(draft, revision, from, summary),
-        new TermsOf(headers).now());
+        new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
 
-  private static OnPolicy undo(Form form, String draft) {
+  private static OnPolicy undo(JsonRequest form, String draft) {
     int revision = form.number("revision");
-    return form.optionalPlace("upTo")
+    return form.optionalSequenceNumber("upTo")
         .map(upTo -> (int) Math.min(upTo, Integer.MAX_VALUE))
         .<OnPolicy>map(upTo -> new Command.UndoUpTo(draft, revision, upTo))
         .orElseGet(() -> new Command.UndoRevision(draft, revision));
   }
 
   private Response write(String draft, HttpHeaders headers, UnaryOperator<PolicyText> change) {
-    Who who = callers.in(partnership);
-    found(draft);
-    int seen = revision(new TermsOf(headers).seenTag());
-    PolicyText old = casework.drafts().text(who, draft, seen).orElseThrow(DraftsResource::noSuch);
-    PolicyText mine = change.apply(old);
-    return SETTLED.answer(
+    TenantUser who = callers.tenantUser(partnership);
+    requireDraft(draft);
+    int seen = revision(new CommandOptionsParser(headers).requireIfMatch());
+    PolicyText old =
+        casework.drafts().text(who, draft, seen).orElseThrow(DraftsResource::invalidIfMatch);
+    PolicyText policyText = change.apply(old);
+    return RESPONSES.toResponse(
         casework
             .drafts()
-            .on(
+            .execute(
                 who,
-                new Command.ReviseDraft(draft, seen, mine.text(), mine.examples()),
-                new TermsOf(headers).now()));
+                new Command.ReviseDraft(draft, seen, policyText.text(), policyText.examples()),
+                new CommandOptionsParser(headers).idempotencyKeyOnly()));
   }
 
   /** Decodes uploaded YAML in any supported encoding, rejecting content that is not text. */
-  static String letters(byte[] yaml) {
-    SavedText.other(yaml)
+  static String decodeText(byte[] yaml) {
+    SavedTextCleaner.detectNonTextFormat(yaml)
         .ifPresent(
             other -> {
-              throw BadInput.of("", "What was sent is " + other.called() + ". " + other.mend());
+              throw InvalidRequestException.of(
+                  "", "What was sent is " + other.displayName() + ". " + other.suggestedFix());
             });
-    return SavedText.letters(yaml, new Defects())
+    return SavedTextCleaner.decode(yaml, new ErrorCollector())
         .filter(text -> text.indexOf('\0') < 0)
-        .orElseThrow(() -> BadInput.of("", "What was sent is not text. Save it as plain text."));
+        .orElseThrow(
+            () ->
+                InvalidRequestException.of(
+                    "", "What was sent is not text. Save it as plain text."));
   }
 
   private static int revision(String tag) {
     if (!tag.matches("[1-9][0-9]{0,5}")) {
-      throw noSuch();
+      throw invalidIfMatch();
     }
     return Integer.parseInt(tag);
   }
 
-  private static BadInput noSuch() {
-    return BadInput.of(
+  private static InvalidRequestException invalidIfMatch() {
+    return InvalidRequestException.of(
         "If-Match", "“If-Match” takes the ETag of the draft that your text was made from.");
   }
 
-  private DraftView found(String draft) {
-    return casework.drafts().draft(callers.in(partnership), draft).orElseThrow(Stopped::notFound);
+  private DraftView requireDraft(String draft) {
+    return casework
+        .drafts()
+        .draft(callers.tenantUser(partnership), draft)
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Drafts, newest first. */
-  public record DraftList(List<DraftBody.DraftLine> drafts) implements JsonBody {}
+  public record DraftList(List<DraftResponse.DraftLine> drafts) implements JsonResponse {}
 }

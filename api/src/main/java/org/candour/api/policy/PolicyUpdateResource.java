@@ -9,37 +9,37 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.json.JsonBody;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.policy.PolicyUpdateService;
 import org.candour.casework.store.policy.ChangedSentence;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 
 /** The offer of a newer bundled version of the partnership's framework. */
 @Path("partnerships/{partnership}/policy/update")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class PolicyUpdateResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** The offer with its differences, for those who may see drafts. */
   @GET
-  @Paced(Pace.POLICY)
+  @RateLimited(RateLimit.POLICY)
   public UpdateResponse get(@PathParam("partnership") String partnership) {
-    Who who = callers.caller(partnership).who();
-    if (!casework.drafts().sees(who)) {
-      throw Stopped.notFound();
+    TenantUser who = callers.caller(partnership).who();
+    if (!casework.drafts().maySeeDrafts(who)) {
+      throw ProblemException.notFound();
     }
     return new UpdateResponse(casework.policyUpdates().offer(who).map(OfferResponse::of));
   }
 
   /** The offer, which is absent when the policy is up to date or has no bundled framework. */
-  public record UpdateResponse(Optional<OfferResponse> offer) implements JsonBody {}
+  public record UpdateResponse(Optional<OfferResponse> offer) implements JsonResponse {}
 
   /** What a draft begun with this bundled version would change. */
   public record OfferResponse(

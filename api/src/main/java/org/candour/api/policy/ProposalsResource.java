@@ -13,29 +13,29 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.json.JsonRequest;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.policy.VersionView;
-import org.candour.edge.AtMost;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 
 /** REST endpoint for proposed versions and their approval by a second person. */
 @Path("partnerships/{partnership}/proposals")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ProposalsResource {
-  private static final int LONGEST = 1024 * 1024;
+  private static final int MAX_DOCUMENT_LENGTH = 1024 * 1024;
 
   /** Body size limit: two documents, allowing two bytes per character for JSON escaping. */
-  private static final int BOTH = 4 * LONGEST;
+  private static final int MAX_BODY_BYTES = 4 * MAX_DOCUMENT_LENGTH;
 
   private static final Map<String, Boolean> ANSWERS = Map.of("approve", true, "return", false);
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   @PathParam("partnership")
@@ -47,26 +47,30 @@ public class ProposalsResource {
    */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(BOTH)
-  @Paced(Pace.TRIAL)
-  public Response propose(Form form, @Context HttpHeaders headers) {
+  @MaxBodySize(MAX_BODY_BYTES)
+  @RateLimited(RateLimit.TRIAL)
+  public Response propose(JsonRequest form, @Context HttpHeaders headers) {
     Command.ProposeText proposed =
         new Command.ProposeText(
-            form.longText("text", LONGEST),
-            form.optionalLongText("examples", LONGEST),
+            form.longText("text", MAX_DOCUMENT_LENGTH),
+            form.optionalLongText("examples", MAX_DOCUMENT_LENGTH),
             form.day("inForceFrom"),
             form.narrative("summary"),
-            form.yes("undoes"));
-    form.done();
-    return VersionBody.answered(
-        casework.versions(), callers.in(partnership), proposed, new TermsOf(headers).now());
+            form.flag("undoes"));
+    form.validate();
+    return PolicyVersionResponse.execute(
+        casework.versions(),
+        callers.tenantUser(partnership),
+        proposed,
+        new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
 
   /** Returns a version submitted for approval. */
   @GET
   @Path("{version}")
-  public VersionBody proposal(@PathParam("version") String version) {
-    return VersionBody.of(found(version), casework.versions(), callers.in(partnership));
+  public PolicyVersionResponse proposal(@PathParam("version") String version) {
+    return PolicyVersionResponse.of(
+        requireVersion(version), casework.versions(), callers.tenantUser(partnership));
   }
 
   /** Approves exactly the text with the given hash, or returns it with a reason. */
@@ -74,22 +78,23 @@ public class ProposalsResource {
   @Path("{version}/answer")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response answer(
-      @PathParam("version") String version, Form form, @Context HttpHeaders headers) {
+      @PathParam("version") String version, JsonRequest form, @Context HttpHeaders headers) {
     boolean approve = form.oneOf("answer", ANSWERS, false);
     String text = form.text("sha256");
     String reason = approve ? "" : form.narrative("reason");
-    form.done();
-    int number = found(version).version();
-    return VersionBody.answered(
+    form.validate();
+    int number = requireVersion(version).version();
+    return PolicyVersionResponse.execute(
         casework.versions(),
-        callers.in(partnership),
+        callers.tenantUser(partnership),
         approve
             ? new Command.ApproveVersion(number, text)
             : new Command.ReturnVersion(number, text, reason),
-        new TermsOf(headers).now());
+        new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
 
-  private VersionView found(String version) {
-    return VersionBody.found(casework.versions().all(callers.in(partnership)), version);
+  private VersionView requireVersion(String version) {
+    return PolicyVersionResponse.requireVersion(
+        casework.versions().all(callers.tenantUser(partnership)), version);
   }
 }

@@ -9,17 +9,17 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Params;
-import org.candour.api.json.JsonBody;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.QueryParams;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.policy.TemplateView;
 import org.candour.casework.policy.VersionView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.policy.ChangedSentence;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class TemplatesResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   @PathParam("partnership")
@@ -38,7 +38,7 @@ public class TemplatesResource {
 
   /** Lists the templates, starting with the one the policy was created from. */
   @GET
-  public Templates all() {
+  public Templates list() {
     Caller caller = callers.caller(partnership);
     return new Templates(
         casework.templates().all(caller.who()).stream().map(Template::of).toList());
@@ -47,26 +47,26 @@ public class TemplatesResource {
   /** Compares a version, by default the one in force, with a template. */
   @GET
   @Path("{template}/comparison")
-  @Paced(Pace.POLICY)
+  @RateLimited(RateLimit.POLICY)
   public TemplateCompared compare(
       @PathParam("template") String template, @QueryParam("version") @Nullable String version) {
     Caller caller = callers.caller(partnership);
     TemplateView older =
-        casework.templates().one(caller.who(), template).orElseThrow(Stopped::notFound);
-    int number = version == null ? caller.framework().version() : Params.version(version);
+        casework.templates().find(caller.who(), template).orElseThrow(ProblemException::notFound);
+    int number = version == null ? caller.framework().version() : QueryParams.version(version);
     VersionView newer =
         casework
             .versions()
-            .one(caller.who(), number)
-            .filter(its -> its.policy().isPresent())
-            .orElseThrow(Stopped::notFound);
+            .find(caller.who(), number)
+            .filter(versionView -> versionView.policy().isPresent())
+            .orElseThrow(ProblemException::notFound);
     return new TemplateCompared(
         older.id(),
         newer.version(),
         casework.versions().between(older.policy(), newer.policy().orElseThrow()));
   }
 
-  public record Templates(List<Template> templates) implements JsonBody {}
+  public record Templates(List<Template> templates) implements JsonResponse {}
 
   /**
    * A bundled template.
@@ -82,5 +82,5 @@ public class TemplatesResource {
 
   /** The sentences in which a version differs from a template. */
   public record TemplateCompared(String template, int version, List<ChangedSentence> changes)
-      implements JsonBody {}
+      implements JsonResponse {}
 }

@@ -14,19 +14,19 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Params;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.json.JsonBody;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.QueryParams;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.policy.VersionView;
 import org.candour.casework.store.policy.ChangedSentence;
 import org.candour.casework.store.policy.PolicyText;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for comparing published versions and withdrawing one that is not yet in force. */
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class VersionsResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   @PathParam("partnership")
@@ -45,32 +45,32 @@ public class VersionsResource {
   @Path("{version}/withdrawal")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response withdraw(
-      @PathParam("version") String version, Form form, @Context HttpHeaders headers) {
+      @PathParam("version") String version, JsonRequest form, @Context HttpHeaders headers) {
     String reason = form.narrative("reason");
-    form.done();
-    return VersionBody.answered(
+    form.validate();
+    return PolicyVersionResponse.execute(
         casework.versions(),
-        callers.in(partnership),
-        new Command.WithdrawVersion(found(version).version(), reason),
-        new TermsOf(headers).now());
+        callers.tenantUser(partnership),
+        new Command.WithdrawVersion(requireVersion(version).version(), reason),
+        new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
 
   /** Compares a version with another, by default its base version. */
   @GET
   @Path("{version}/comparison")
-  @Paced(Pace.POLICY)
+  @RateLimited(RateLimit.POLICY)
   public Compared compare(
       @PathParam("version") String version, @QueryParam("with") @Nullable String with) {
-    VersionView newer = found(version);
-    int older = with == null ? newer.basedOn() : Params.page(with);
-    PolicyText text = newer.policy().orElseThrow(Stopped::notFound);
+    VersionView newer = requireVersion(version);
+    int older = with == null ? newer.basedOn() : QueryParams.page(with);
+    PolicyText text = newer.policy().orElseThrow(ProblemException::notFound);
     return new Compared(
         newer.version(),
         older,
-        casework.versions().changes(callers.in(partnership), older, text.text()),
+        casework.versions().changes(callers.tenantUser(partnership), older, text.text()),
         casework
             .versions()
-            .one(callers.in(partnership), older)
+            .find(callers.tenantUser(partnership), older)
             .flatMap(VersionView::policy)
             .map(was -> casework.versions().examplesChanged(was, text))
             .orElse(List.of()));
@@ -79,9 +79,10 @@ public class VersionsResource {
   /** The changed sentences and examples between two versions. */
   public record Compared(
       int version, int with, List<ChangedSentence> changes, List<String> examples)
-      implements JsonBody {}
+      implements JsonResponse {}
 
-  private VersionView found(String version) {
-    return VersionBody.found(casework.versions().all(callers.in(partnership)), version);
+  private VersionView requireVersion(String version) {
+    return PolicyVersionResponse.requireVersion(
+        casework.versions().all(callers.tenantUser(partnership)), version);
   }
 }

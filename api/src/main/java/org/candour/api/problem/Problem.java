@@ -2,7 +2,7 @@ package org.candour.api.problem;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.json.JsonBody;
+import org.candour.api.json.JsonResponse;
 import org.candour.rule.Reason;
 
 /**
@@ -16,10 +16,10 @@ public record Problem(
     String title,
     int status,
     String detail,
-    List<ReasonBody> reasons,
+    List<ReasonResponse> reasons,
     Optional<Object> current,
     Optional<String> incident)
-    implements JsonBody {
+    implements JsonResponse {
   public Problem {
     reasons = List.copyOf(reasons);
   }
@@ -36,18 +36,18 @@ public record Problem(
         type.title(),
         type.status(),
         detail,
-        ReasonBody.all(reasons),
+        ReasonResponse.all(reasons),
         Optional.empty(),
         Optional.empty());
   }
 
   /** Returns a copy with the resource's current state. */
-  public Problem having(Object now) {
+  public Problem withCurrent(Object now) {
     return new Problem(type, title, status, detail, reasons, Optional.of(now), incident);
   }
 
   /** Returns a copy with the incident ID. */
-  public Problem loggedAs(String number) {
+  public Problem withIncident(String number) {
     return new Problem(type, title, status, detail, reasons, current, Optional.of(number));
   }
 }

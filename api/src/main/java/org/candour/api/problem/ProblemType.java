@@ -121,7 +121,7 @@ public enum ProblemType {
   }
 
   /** Returns the explanation and advice for client developers. */
-  public String means() {
+  public String explanation() {
     return means;
   }
 

@@ -25,7 +25,7 @@ public final class Problems {
   }
 
   /** Maps the status of an error raised before a resource was reached. */
-  static Problem unreached(int status) {
+  static Problem forStatus(int status) {
     return switch (status) {
       case 401 -> notSignedIn();
       case 404 -> notFound();
@@ -61,7 +61,7 @@ public final class Problems {
   }
 
   /** Builds the HTTP response for a problem. */
-  public static Response.ResponseBuilder answer(Problem problem) {
+  public static Response.ResponseBuilder toResponse(Problem problem) {
     return Response.status(problem.status())
         .type(Problem.MEDIA_TYPE)
         .header("Cache-Control", "no-store")

@@ -9,11 +9,11 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.problem.Stopped;
-import org.candour.casework.record.Exports;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.problem.ProblemException;
+import org.candour.casework.record.CaseExportService;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 
 /**
  * REST endpoint that exports a case, or the proof of one decision, as a file that can be verified
@@ -23,13 +23,13 @@ import org.candour.edge.Paced;
 @Produces("application/zip")
 @RequestScoped
 public class ExportResource {
-  @Inject ApiCallers callers;
-  @Inject Exports exports;
+  @Inject ApiCallerResolver callers;
+  @Inject CaseExportService exports;
 
   /** Exports everything in the case that the caller may see. */
   @GET
   @Path("{reference}/export")
-  @Paced(Pace.EXPORT)
+  @RateLimited(RateLimit.EXPORT)
   public Response export(
       @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
     return file(exports.ofCase(callers.caller(partnership).who(), reference));
@@ -38,23 +38,23 @@ public class ExportResource {
   /** Exports the proof of the decision recorded in an entry. */
   @GET
   @Path("{reference}/decisions/{place}/proof")
-  @Paced(Pace.EXPORT)
+  @RateLimited(RateLimit.EXPORT)
   public Response proof(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @PathParam("place") String place) {
     if (!place.matches("[1-9][0-9]{0,8}")) {
-      throw Stopped.notFound();
+      throw ProblemException.notFound();
     }
     return file(
         exports.ofDecision(callers.caller(partnership).who(), reference, Long.parseLong(place)));
   }
 
-  private static Response file(Optional<Exports.File> file) {
-    Exports.File there = file.orElseThrow(Stopped::notFound);
-    return Response.ok(there.content().array())
+  private static Response file(Optional<CaseExportService.Download> file) {
+    CaseExportService.Download export = file.orElseThrow(ProblemException::notFound);
+    return Response.ok(export.content().array())
         .header(
-            HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + there.plainName() + "\"")
+            HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + export.plainName() + "\"")
         .build();
   }
 }

@@ -8,9 +8,9 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Params;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.QueryParams;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.jspecify.annotations.Nullable;
 
@@ -22,18 +22,18 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class RefusalsResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Returns a page of refusals, newest first. */
   @GET
-  public RefusalsBody read(
+  public RefusalsResponse read(
       @PathParam("partnership") String partnership, @QueryParam("page") @Nullable String page) {
-    int number = Params.page(page);
+    int number = QueryParams.page(page);
     return casework
         .record()
-        .refusals(callers.in(partnership), number)
-        .map(RefusalsBody::of)
-        .orElseThrow(Stopped::notFound);
+        .refusals(callers.tenantUser(partnership), number)
+        .map(RefusalsResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 }

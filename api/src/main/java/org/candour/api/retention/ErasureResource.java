@@ -18,19 +18,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.BadInput;
-import org.candour.api.json.Form;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.InvalidRequestException;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.erasure.StoredData;
-import org.candour.edge.AtMost;
+import org.candour.edge.MaxBodySize;
 
 /** Lists, previews and erases stored data. For the business unit only. */
 @Path("partnerships/{partnership}/erasure")
@@ -41,7 +41,7 @@ public class ErasureResource {
   private static final String MEETING = "bodies/{body}/meetings/{meeting}";
   private static final int LARGEST_BODY = 128 * 1024;
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   @PathParam("partnership")
@@ -58,9 +58,9 @@ public class ErasureResource {
   @POST
   @Path(CASE)
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(LARGEST_BODY)
+  @MaxBodySize(LARGEST_BODY)
   public Response eraseInCase(
-      @PathParam("reference") String reference, Form form, @Context HttpHeaders headers) {
+      @PathParam("reference") String reference, JsonRequest form, @Context HttpHeaders headers) {
     return erase(new ErasureScope.Case(reference), form, headers);
   }
 
@@ -76,11 +76,11 @@ public class ErasureResource {
   @POST
   @Path(MEETING)
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(LARGEST_BODY)
+  @MaxBodySize(LARGEST_BODY)
   public Response eraseInMeeting(
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers) {
     return erase(new ErasureScope.Meeting(body, meeting), form, headers);
   }
@@ -92,35 +92,36 @@ public class ErasureResource {
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(LARGEST_BODY)
-  public Response eraseInPartnership(Form form, @Context HttpHeaders headers) {
+  @MaxBodySize(LARGEST_BODY)
+  public Response eraseInPartnership(JsonRequest form, @Context HttpHeaders headers) {
     return erase(new ErasureScope.Partnership(), form, headers);
   }
 
   private StoredDataResponse list(ErasureScope scope, String items) {
-    Who who = callers.in(partnership);
-    StoredData data = casework.erasure().list(who, scope).orElseThrow(Stopped::notFound);
+    TenantUser who = callers.tenantUser(partnership);
+    StoredData data = casework.erasure().list(who, scope).orElseThrow(ProblemException::notFound);
     if (items.isBlank()) {
       return StoredDataResponse.of(data, Optional.empty());
     }
     Set<String> selected = Set.copyOf(List.of(items.split(",", -1)));
     if (!data.items().stream().map(StoredData.Item::id).toList().containsAll(selected)) {
-      throw BadInput.of("items", "“items” takes ids from this list, separated by commas.");
+      throw InvalidRequestException.of(
+          "items", "“items” takes ids from this list, separated by commas.");
     }
     return StoredDataResponse.of(data, casework.erasure().preview(who, scope, selected));
   }
 
-  private Response erase(ErasureScope scope, Form form, HttpHeaders headers) {
-    Who who = callers.in(partnership);
+  private Response erase(ErasureScope scope, JsonRequest form, HttpHeaders headers) {
+    TenantUser who = callers.tenantUser(partnership);
     Set<String> items = form.texts("items");
     if (items.isEmpty()) {
-      form.fault("items", "is missing or empty.", "Send the id of at least one item.");
+      form.addError("items", "is missing or empty.", "Send the id of at least one item.");
     }
     Command.EraseItems command = new Command.EraseItems(items, form.narrative("reason"));
     form.oneOf("confirm", Map.of("cannot be undone", true), true);
-    Terms terms = new TermsOf(headers).now();
-    form.done();
-    return Settled.plainly(
+    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    form.validate();
+    return OutcomeResponses.withoutETag(
         casework.erasure().erase(who, scope, command, terms),
         Response.Status.OK,
         remaining -> StoredDataResponse.of(remaining, Optional.empty()));

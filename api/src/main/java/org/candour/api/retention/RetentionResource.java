@@ -13,17 +13,17 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.retention.RecordOf;
-import org.candour.edge.AtMost;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.retention.RetainedRecordId;
+import org.candour.edge.MaxBodySize;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint with which the business unit manages record retention. */
@@ -35,9 +35,9 @@ public class RetentionResource {
   private static final String MEETING = "bodies/{body}/meetings/{meeting}";
 
   /** Body size limit in bytes, enough for a narrative reason. */
-  private static final int NARRATIVE = 128 * 1024;
+  private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   @PathParam("partnership")
@@ -45,50 +45,50 @@ public class RetentionResource {
 
   /** Lists the records past their retention period and those on hold. */
   @GET
-  public RetentionBody.ListBody list() {
+  public RetentionResponse.ListResponse list() {
     return casework
         .retention()
-        .list(callers.in(partnership))
-        .map(RetentionBody.ListBody::of)
-        .orElseThrow(Stopped::notFound);
+        .list(callers.tenantUser(partnership))
+        .map(RetentionResponse.ListResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Returns a case's retention status. */
   @GET
   @Path(CASE)
-  public RetentionBody ofCase(@PathParam("reference") String reference) {
-    return view(new RecordOf.Case(reference));
+  public RetentionResponse ofCase(@PathParam("reference") String reference) {
+    return view(new RetainedRecordId.Case(reference));
   }
 
   /** Places or lifts a hold on a meeting, or erases it. */
   @POST
   @Path(CASE + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVE)
+  @MaxBodySize(MAX_BODY_BYTES)
   public Response onCase(
-      @PathParam("reference") String reference, Form form, @Context HttpHeaders headers) {
-    return act(new RecordOf.Case(reference), form, headers);
+      @PathParam("reference") String reference, JsonRequest form, @Context HttpHeaders headers) {
+    return act(new RetainedRecordId.Case(reference), form, headers);
   }
 
   /** Returns a meeting's retention status. */
   @GET
   @Path(MEETING)
-  public RetentionBody ofMeeting(
+  public RetentionResponse ofMeeting(
       @PathParam("body") String body, @PathParam("meeting") String meeting) {
-    return view(new RecordOf.Meeting(body, meeting));
+    return view(new RetainedRecordId.Meeting(body, meeting));
   }
 
   /** Places or lifts a hold on a meeting, or erases it. */
   @POST
   @Path(MEETING + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVE)
+  @MaxBodySize(MAX_BODY_BYTES)
   public Response onMeeting(
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers) {
-    return act(new RecordOf.Meeting(body, meeting), form, headers);
+    return act(new RetainedRecordId.Meeting(body, meeting), form, headers);
   }
 
   /**
@@ -97,7 +97,7 @@ public class RetentionResource {
    */
   @GET
   @Path("people")
-  public RetentionBody ofPerson(@QueryParam("person") @Nullable String person) {
+  public RetentionResponse ofPerson(@QueryParam("person") @Nullable String person) {
     return view(person(person));
   }
 
@@ -105,30 +105,34 @@ public class RetentionResource {
   @POST
   @Path("people/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(NARRATIVE)
+  @MaxBodySize(MAX_BODY_BYTES)
   public Response onPerson(
-      @QueryParam("person") @Nullable String person, Form form, @Context HttpHeaders headers) {
+      @QueryParam("person") @Nullable String person,
+      JsonRequest form,
+      @Context HttpHeaders headers) {
     return act(person(person), form, headers);
   }
 
-  private static RecordOf person(@Nullable String id) {
-    return RecordOf.Person.called(id).orElseThrow(Stopped::notFound);
+  private static RetainedRecordId person(@Nullable String id) {
+    return RetainedRecordId.Person.parse(id).orElseThrow(ProblemException::notFound);
   }
 
-  private RetentionBody view(RecordOf of) {
+  private RetentionResponse view(RetainedRecordId of) {
     return casework
         .retention()
-        .view(callers.in(partnership), of)
-        .map(RetentionBody::of)
-        .orElseThrow(Stopped::notFound);
+        .view(callers.tenantUser(partnership), of)
+        .map(RetentionResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
-  private Response act(RecordOf of, Form form, HttpHeaders headers) {
-    Who who = callers.in(partnership);
-    Command.OnRetention command = RetentionForms.read(form);
-    Terms terms = new TermsOf(headers).now();
-    form.done();
-    return Settled.plainly(
-        casework.retention().on(who, of, command, terms), Response.Status.OK, RetentionBody::of);
+  private Response act(RetainedRecordId of, JsonRequest form, HttpHeaders headers) {
+    TenantUser who = callers.tenantUser(partnership);
+    Command.OnRetention command = RetentionCommandParser.read(form);
+    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    form.validate();
+    return OutcomeResponses.withoutETag(
+        casework.retention().execute(who, of, command, terms),
+        Response.Status.OK,
+        RetentionResponse::of);
   }
 }

@@ -2,13 +2,14 @@ package org.candour.api.retention;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.json.JsonBody;
+import org.candour.api.json.JsonResponse;
 import org.candour.casework.erasure.ErasureImpact;
 import org.candour.casework.erasure.StoredData;
 
 /** What is stored in one record, and what else erasing the requested items would change. */
 public record StoredDataResponse(
-    String title, List<ItemResponse> items, Optional<ImpactResponse> impact) implements JsonBody {
+    String title, List<ItemResponse> items, Optional<ImpactResponse> impact)
+    implements JsonResponse {
 
   /** One answer, file or draft. */
   public record ItemResponse(

@@ -7,17 +7,17 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 
 /** REST endpoint showing when each agency was last emailed about a request in a case. */
 @Path("partnerships/{partnership}/cases/{reference}/agency-mails")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class AgencyMailsResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /**
@@ -25,14 +25,14 @@ public class AgencyMailsResource {
    * nothing was sent.
    */
   @GET
-  public AgencyMailsBody list(
+  public AgencyMailsResponse list(
       @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
-    Who who = callers.in(partnership);
+    TenantUser who = callers.tenantUser(partnership);
     return casework
         .cases()
         .view(who, reference)
         .filter(view -> view.caller().runs())
-        .map(view -> AgencyMailsBody.of(casework.returns().told(who, reference)))
-        .orElseThrow(Stopped::notFound);
+        .map(view -> AgencyMailsResponse.of(casework.returns().lastEmailed(who, reference)))
+        .orElseThrow(ProblemException::notFound);
   }
 }

@@ -12,19 +12,19 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.returns.ReturnAt;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.returns.ReturnLocator;
 import org.candour.casework.returns.ReturnView;
-import org.candour.edge.AtMost;
+import org.candour.edge.MaxBodySize;
 
 /** REST endpoint for an agency's return in one step, available to that agency's staff. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}")
@@ -32,9 +32,9 @@ import org.candour.edge.AtMost;
 @RequestScoped
 public class ReturnResource {
   /** Body size limit in bytes. A chronology may have thousands of entries. */
-  private static final int WHOLE = 4 * 1024 * 1024;
+  private static final int MAX_BODY_BYTES = 4 * 1024 * 1024;
 
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   @PathParam("partnership")
@@ -54,43 +54,45 @@ public class ReturnResource {
 
   /** Returns the current draft or submitted return. */
   @GET
-  public ReturnBody read() {
-    return ReturnBody.of(now(callers.in(partnership)));
+  public ReturnResponse read() {
+    return ReturnResponse.of(requireReturn(callers.tenantUser(partnership)));
   }
 
   /** Executes the command selected by {@code do}, such as save, send or withdraw. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @AtMost(WHOLE)
-  public Response write(Form form, @Context HttpHeaders headers) {
-    Who who = callers.in(partnership);
-    ReturnView before = now(who);
-    Command.OnReturn command = ReturnForms.read(form, before.at(), before.inCase().framework());
-    Terms terms = new TermsOf(headers).in(form);
-    form.done();
-    return new Settled<ReturnView>(ReturnBody::of, view -> view.inCase().tag())
-        .answer(seen(who, casework.returns().on(who, reference, command, terms)));
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response write(JsonRequest form, @Context HttpHeaders headers) {
+    TenantUser who = callers.tenantUser(partnership);
+    ReturnView before = requireReturn(who);
+    Command.OnReturn command =
+        ReturnCommandParser.read(form, before.at(), before.inCase().framework());
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
+    return new OutcomeResponses<ReturnView>(ReturnResponse::of, view -> view.inCase().tag())
+        .toResponse(
+            withCurrentView(who, casework.returns().execute(who, reference, command, terms)));
   }
 
-  private ReturnView now(Who who) {
+  private ReturnView requireReturn(TenantUser who) {
     return casework
         .returns()
-        .view(who, new ReturnAt(reference, review, step, agency))
-        .orElseThrow(Stopped::notFound);
+        .view(who, new ReturnLocator(reference, review, step, agency))
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** Converts the outcome to one carrying the return's current state. */
-  private Outcome<ReturnView> seen(Who who, Outcome<ReturnAt> outcome) {
-    if (outcome instanceof Outcome.Done<ReturnAt>) {
-      return new Outcome.Done<>(now(who));
+  private Outcome<ReturnView> withCurrentView(TenantUser who, Outcome<ReturnLocator> outcome) {
+    if (outcome instanceof Outcome.Done<ReturnLocator>) {
+      return new Outcome.Done<>(requireReturn(who));
     }
-    if (outcome instanceof Outcome.Refused<ReturnAt> refused) {
+    if (outcome instanceof Outcome.Refused<ReturnLocator> refused) {
       return new Outcome.Refused<>(refused.reasons());
     }
-    if (outcome instanceof Outcome.Changed<ReturnAt>) {
-      return new Outcome.Changed<>(now(who));
+    if (outcome instanceof Outcome.Changed<ReturnLocator>) {
+      return new Outcome.Changed<>(requireReturn(who));
     }
-    return outcome instanceof Outcome.KeyReused<ReturnAt>
+    return outcome instanceof Outcome.KeyReused<ReturnLocator>
         ? new Outcome.KeyReused<>()
         : new Outcome.NotFound<>("return");
   }

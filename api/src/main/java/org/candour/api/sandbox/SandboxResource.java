@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.json.Form;
-import org.candour.api.json.JsonBody;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
 import org.candour.api.problem.Problems;
-import org.candour.api.problem.Stopped;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.request.Caller;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.operating.sandbox.SandboxService;
 import org.candour.operating.sandbox.SandboxState;
-import org.candour.operating.sandbox.Sandboxing;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
@@ -40,29 +40,29 @@ import org.candour.tenancy.PersonId;
 public class SandboxResource {
   private static final int WEEK = 7;
 
-  @Inject ApiCallers callers;
-  @Inject Sandboxing sandboxing;
+  @Inject ApiCallerResolver callers;
+  @Inject SandboxService sandboxing;
 
   @PathParam("partnership")
   String partnership = "";
 
   /** Returns the open sandbox as the caller sees it. */
   @GET
-  public SandboxBody show() {
-    return SandboxBody.of(open());
+  public SandboxResponse show() {
+    return SandboxResponse.of(requireOpenSandbox());
   }
 
   /** Opens a new sandbox using a draft's latest revision or, by default, the policy in force. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @Paced(Pace.REFERRAL)
-  public Response begin(Form form) {
+  @RateLimited(RateLimit.REFERRAL)
+  public Response begin(JsonRequest form) {
     Caller caller = callers.caller(partnership);
     Optional<String> draft = form.optionalText("draft");
-    form.done();
+    form.validate();
     Outcome<PartnershipId> begun =
         draft.map(id -> sandboxing.begin(caller, id)).orElseGet(() -> sandboxing.begin(caller));
-    return Settled.plainly(begun, Response.Status.CREATED, sandbox -> show());
+    return OutcomeResponses.withoutETag(begun, Response.Status.CREATED, sandbox -> show());
   }
 
   /** Closes the sandbox to all users. */
@@ -70,7 +70,7 @@ public class SandboxResource {
   @Path("closing")
   public Closed close() {
     if (!sandboxing.close(callers.caller(partnership))) {
-      throw Stopped.notFound();
+      throw ProblemException.notFound();
     }
     return new Closed(true);
   }
@@ -79,15 +79,15 @@ public class SandboxResource {
   @POST
   @Path("clock")
   @Consumes(MediaType.APPLICATION_JSON)
-  public SandboxBody forward(Form form) {
-    SandboxState state = open();
+  public SandboxResponse advanceClock(JsonRequest form) {
+    SandboxState state = requireOpenSandbox();
     Map<String, Consumer<SandboxState>> ways =
         Map.of(
-            "day", its -> sandboxing.forward(its.sandbox(), 1),
-            "week", its -> sandboxing.forward(its.sandbox(), WEEK),
-            "next-due", sandboxing::toTheNextDue);
-    Consumer<SandboxState> way = form.oneOf("forward", ways, its -> {});
-    form.done();
+            "day", sandboxState -> sandboxing.advanceClock(sandboxState.sandbox(), 1),
+            "week", sandboxState -> sandboxing.advanceClock(sandboxState.sandbox(), WEEK),
+            "next-due", sandboxing::advanceToNextDeadline);
+    Consumer<SandboxState> way = form.oneOf("forward", ways, sandboxState -> {});
+    form.validate();
     way.accept(state);
     return show();
   }
@@ -96,27 +96,27 @@ public class SandboxResource {
   @POST
   @Path("part")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response play(Form form) {
-    SandboxState state = open();
+  public Response impersonate(JsonRequest form) {
+    SandboxState state = requireOpenSandbox();
     PersonId plays = form.person("plays");
-    form.done();
-    return sandboxing.play(state.sandbox(), callers.person(), plays)
+    form.validate();
+    return sandboxing.actAs(state.sandbox(), callers.person(), plays)
         ? Response.ok(show()).build()
-        : Problems.answer(Problems.refused(List.of(nobody()))).build();
+        : Problems.toResponse(Problems.refused(List.of(unknownPerson()))).build();
   }
 
-  private static Reason nobody() {
+  private static Reason unknownPerson() {
     return Reason.input("plays", "The sandbox has nobody of this id.")
-        .toMend("Choose from its “people”.");
+        .withRemedy("Choose from its “people”.");
   }
 
   /** Confirms that the sandbox was closed. */
-  public record Closed(boolean closed) implements JsonBody {}
+  public record Closed(boolean closed) implements JsonResponse {}
 
-  private SandboxState open() {
+  private SandboxState requireOpenSandbox() {
     return sandboxing
         .of(callers.caller(partnership).who().partnership())
-        .flatMap(its -> sandboxing.enter(its.sandbox(), callers.person()))
-        .orElseThrow(Stopped::notFound);
+        .flatMap(sandboxRow -> sandboxing.enter(sandboxRow.sandbox(), callers.person()))
+        .orElseThrow(ProblemException::notFound);
   }
 }

@@ -13,16 +13,16 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.edge.Settled;
-import org.candour.api.edge.TermsOf;
-import org.candour.api.json.Form;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.casework.command.CommandOptions;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 import org.candour.engine.scrutiny.SamplingFrame;
 
 /**
@@ -33,15 +33,19 @@ import org.candour.engine.scrutiny.SamplingFrame;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class SamplesResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
 
   /** Lists the samples, newest first. */
   @GET
-  public SampleBody.All list(@PathParam("partnership") String partnership) {
-    return new SampleBody.All(
-        casework.scrutiny().samples(callers.in(partnership)).orElseThrow(Stopped::notFound).stream()
-            .map(SampleBody.Row::of)
+  public SampleResponse.All list(@PathParam("partnership") String partnership) {
+    return new SampleResponse.All(
+        casework
+            .scrutiny()
+            .samples(callers.tenantUser(partnership))
+            .orElseThrow(ProblemException::notFound)
+            .stream()
+            .map(SampleResponse.Row::of)
             .toList());
   }
 
@@ -51,10 +55,10 @@ public class SamplesResource {
    */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @Paced(Pace.COMPARISON)
+  @RateLimited(RateLimit.COMPARISON)
   public Response draw(
       @PathParam("partnership") String partnership,
-      Form form,
+      JsonRequest form,
       @Context HttpHeaders headers,
       @Context UriInfo here) {
     Command.DrawSample command =
@@ -62,25 +66,25 @@ public class SamplesResource {
             new SamplingFrame(form.day("from"), form.day("to"), form.optionalText("concept")),
             form.number("size"),
             form.text("seed"));
-    Terms terms = new TermsOf(headers).now();
-    form.done();
-    return Settled.made(
-        casework.scrutiny().draw(callers.in(partnership), command, terms),
+    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    form.validate();
+    return OutcomeResponses.createdWithoutETag(
+        casework.scrutiny().draw(callers.tenantUser(partnership), command, terms),
         here,
         view -> Long.toString(view.row().place()),
-        SampleBody::of);
+        SampleResponse::of);
   }
 
   /** Returns a sample with the result of repeating the draw. */
   @GET
   @Path("{place}")
-  @Paced(Pace.COMPARISON)
-  public SampleBody one(
+  @RateLimited(RateLimit.COMPARISON)
+  public SampleResponse get(
       @PathParam("partnership") String partnership, @PathParam("place") long place) {
     return casework
         .scrutiny()
-        .sample(callers.in(partnership), place)
-        .map(SampleBody::of)
-        .orElseThrow(Stopped::notFound);
+        .sample(callers.tenantUser(partnership), place)
+        .map(SampleResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 }

@@ -2,8 +2,8 @@ package org.candour.api.subjectaccess;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.json.JsonBody;
-import org.candour.casework.request.Lists;
+import org.candour.api.json.JsonResponse;
+import org.candour.casework.request.ListRows;
 import org.candour.casework.search.NotSearched;
 import org.candour.casework.subjectaccess.SubjectAccessResults;
 
@@ -16,7 +16,7 @@ public record PersonSearchResponse(
     List<String> notSearched,
     List<String> noteAuthors,
     List<String> agenciesWithDrafts)
-    implements JsonBody {
+    implements JsonResponse {
 
   /** A case, meeting or person's record that matches. */
   public record Result(
@@ -28,7 +28,7 @@ public record PersonSearchResponse(
       List<SubjectAccessResults.Excerpt> excerpts) {}
 
   static PersonSearchResponse of(SubjectAccessResults found) {
-    Lists.Page<SubjectAccessResults.Result> page = found.results();
+    ListRows.Page<SubjectAccessResults.Result> page = found.results();
     return new PersonSearchResponse(
         page.rows().stream().map(PersonSearchResponse::result).toList(),
         page.number(),

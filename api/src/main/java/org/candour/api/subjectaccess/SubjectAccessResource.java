@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.api.edge.ApiCallers;
-import org.candour.api.json.Codes;
-import org.candour.api.json.Form;
-import org.candour.api.json.JsonBody;
-import org.candour.api.problem.Stopped;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.json.WireCodes;
+import org.candour.api.problem.ProblemException;
 import org.candour.casework.Casework;
-import org.candour.casework.command.Who;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.files.AttachmentService;
 import org.candour.casework.subjectaccess.Bundle;
 import org.candour.casework.subjectaccess.BundlePreview;
 import org.candour.casework.subjectaccess.PersonQuery;
@@ -30,17 +30,17 @@ import org.candour.casework.subjectaccess.RecordId;
 import org.candour.casework.subjectaccess.Redactor;
 import org.candour.casework.subjectaccess.Selection;
 import org.candour.edge.BundleResponse;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 
 /** Subject access requests, for the business unit. All are POSTs, to keep names out of URLs. */
 @Path("partnerships/{partnership}/subject-access")
 @Consumes(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class SubjectAccessResource {
-  @Inject ApiCallers callers;
+  @Inject ApiCallerResolver callers;
   @Inject Casework casework;
-  @Inject Attachments attachments;
+  @Inject AttachmentService attachments;
 
   @PathParam("partnership")
   String partnership = "";
@@ -51,34 +51,34 @@ public class SubjectAccessResource {
       List<String> names,
       List<String> professionals,
       List<String> omissions)
-      implements JsonBody {}
+      implements JsonResponse {}
 
   /** One page of the records that mention a person. */
   @POST
   @Path("search")
   @Produces(MediaType.APPLICATION_JSON)
-  @Paced(Pace.COMPARISON)
-  public PersonSearchResponse search(Form form) {
-    Who who = businessUnit();
+  @RateLimited(RateLimit.COMPARISON)
+  public PersonSearchResponse search(JsonRequest form) {
+    TenantUser who = businessUnit();
     int page = form.optionalNumber("page").orElse(1);
     return casework
         .subjectAccess()
         .search(who, query(form), page)
         .map(PersonSearchResponse::of)
-        .orElseThrow(Stopped::notFound);
+        .orElseThrow(ProblemException::notFound);
   }
 
   /** What a selection would put in a bundle. */
   @POST
   @Path("preview")
   @Produces(MediaType.APPLICATION_JSON)
-  @Paced(Pace.COMPARISON)
-  public PreviewResponse preview(Form form) {
+  @RateLimited(RateLimit.COMPARISON)
+  public PreviewResponse preview(JsonRequest form) {
     BundlePreview preview =
         casework
             .subjectAccess()
             .preview(businessUnit(), selection(form))
-            .orElseThrow(Stopped::notFound);
+            .orElseThrow(ProblemException::notFound);
     return new PreviewResponse(
         preview.files(), preview.names(), preview.professionals(), preview.omissions());
   }
@@ -87,8 +87,8 @@ public class SubjectAccessResource {
   @POST
   @Path("bundle")
   @Produces(Bundle.TYPE)
-  @Paced(Pace.EXPORT)
-  public Response bundle(Form form) {
+  @RateLimited(RateLimit.EXPORT)
+  public Response bundle(JsonRequest form) {
     return download(businessUnit(), selection(form), List.of());
   }
 
@@ -98,64 +98,64 @@ public class SubjectAccessResource {
   @POST
   @Path("redacted-bundle")
   @Produces(Bundle.TYPE)
-  @Paced(Pace.EXPORT)
-  public Response redactedBundle(Form form) {
-    Who who = businessUnit();
+  @RateLimited(RateLimit.EXPORT)
+  public Response redactedBundle(JsonRequest form) {
+    TenantUser who = businessUnit();
     List<String> redact = List.copyOf(form.texts("redact"));
     if (redact.isEmpty()) {
-      form.fault("redact", "is missing.", "Send at least one name.");
+      form.addError("redact", "is missing.", "Send at least one name.");
     }
     Redactor.problemWith(redact)
-        .ifPresent(problem -> form.fault("redact", "is not valid.", problem + "."));
+        .ifPresent(problem -> form.addError("redact", "is not valid.", problem + "."));
     return download(who, selection(form), redact);
   }
 
-  private Response download(Who who, Selection selection, List<String> redact) {
+  private Response download(TenantUser who, Selection selection, List<String> redact) {
     return casework
         .subjectAccess()
         .bundle(who, selection, redact, attachments)
         .map(BundleResponse::of)
-        .orElseThrow(Stopped::notFound);
+        .orElseThrow(ProblemException::notFound);
   }
 
-  private Who businessUnit() {
-    Who who = callers.caller(partnership).who();
+  private TenantUser businessUnit() {
+    TenantUser who = callers.caller(partnership).who();
     if (!casework.subjectAccess().isAllowed(who)) {
-      throw Stopped.notFound();
+      throw ProblemException.notFound();
     }
     return who;
   }
 
   /** Reads the person and finishes the form, so it is called last. */
-  private static PersonQuery query(Form form) {
+  private static PersonQuery query(JsonRequest form) {
     List<String> names = List.copyOf(form.texts("names"));
     PersonQuery.problemWith(names)
-        .ifPresent(problem -> form.fault("names", "is not valid.", problem + "."));
+        .ifPresent(problem -> form.addError("names", "is not valid.", problem + "."));
     Optional<LocalDate> born = form.optionalDay("born");
-    form.done();
+    form.validate();
     return new PersonQuery(names, born);
   }
 
-  private static Selection selection(Form form) {
+  private static Selection selection(JsonRequest form) {
     Map<RecordId, Selection.Scope> records = new LinkedHashMap<>();
-    form.forms("records", SubjectAccessResource::choice).stream()
+    form.objects("records", SubjectAccessResource::choice).stream()
         .flatMap(Optional::stream)
         .forEach(choice -> records.put(choice.getKey(), choice.getValue()));
     if (records.isEmpty() || records.size() > Selection.MAX_RECORDS) {
-      form.fault("records", "is not valid.", "Send 1 to " + Selection.MAX_RECORDS + " records.");
+      form.addError("records", "is not valid.", "Send 1 to " + Selection.MAX_RECORDS + " records.");
     }
     Set<String> omitted = form.texts("omitFiles");
     return new Selection(query(form), records, omitted);
   }
 
-  private static Optional<Map.Entry<RecordId, Selection.Scope>> choice(Form form) {
+  private static Optional<Map.Entry<RecordId, Selection.Scope>> choice(JsonRequest form) {
     Optional<RecordId> id = RecordId.parse(form.text("id"));
     Selection.Scope scope =
-        form.oneOf("include", Codes.all(Selection.Scope.class), Selection.Scope.EXTRACTS);
+        form.oneOf("include", WireCodes.all(Selection.Scope.class), Selection.Scope.EXTRACTS);
     if (id.isEmpty()) {
-      form.fault("id", "is not the id of a record.", "Send the id of a search result.");
+      form.addError("id", "is not the id of a record.", "Send the id of a search result.");
     } else if (id.get().kind() == RecordId.Kind.MEETING && scope == Selection.Scope.WHOLE) {
-      form.fault("include", "cannot be “whole” for a meeting.", "Send “extracts”.");
+      form.addError("include", "cannot be “whole” for a meeting.", "Send “extracts”.");
     }
     return id.map(parsed -> Map.entry(parsed, scope));
   }

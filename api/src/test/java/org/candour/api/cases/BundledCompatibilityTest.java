@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.api.json.BadInput;
-import org.candour.api.json.Form;
+import org.candour.api.json.InvalidRequestException;
+import org.candour.api.json.JsonRequest;
 import org.candour.casework.command.Command;
-import org.candour.config.Catalogue;
+import org.candour.config.BundledFrameworks;
 import org.candour.criteria.Value;
-import org.candour.form.Ask;
 import org.candour.form.Field;
 import org.candour.form.FieldKind;
+import org.candour.form.PathwayQuestion;
 import org.candour.framework.Framework;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
@@ -72,11 +72,11 @@ class BundledCompatibilityTest {
   @Test
   void has_every_id_that_the_client_may_send() {
     Set<String> missing = new TreeSet<>();
-    for (PartnershipId partnership : Catalogue.partnerships()) {
+    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
       Set<String> current = ids(newest(partnership.value()));
-      for (int version = 1; version < Catalogue.newest(partnership); version++) {
+      for (int version = 1; version < BundledFrameworks.newestVersion(partnership); version++) {
         boolean inText =
-            new String(Catalogue.text(partnership, version), StandardCharsets.UTF_8)
+            new String(BundledFrameworks.text(partnership, version), StandardCharsets.UTF_8)
                 .contains(ADDED_BY_THE_SERVICE);
         ids(load(partnership.value(), version)).stream()
             .filter(id -> inText || !id.contains(ADDED_BY_THE_SERVICE))
@@ -91,9 +91,9 @@ class BundledCompatibilityTest {
   @Test
   void insists_on_no_answer_that_the_client_does_not_send() {
     Set<String> unanswered = new TreeSet<>();
-    for (PartnershipId partnership : Catalogue.partnerships()) {
-      Map<String, List<Ask>> current = forms(newest(partnership.value()));
-      for (int version = 1; version < Catalogue.newest(partnership); version++) {
+    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
+      Map<String, List<PathwayQuestion>> current = forms(newest(partnership.value()));
+      for (int version = 1; version < BundledFrameworks.newestVersion(partnership); version++) {
         forms(load(partnership.value(), version))
             .forEach(
                 (form, released) ->
@@ -122,7 +122,7 @@ class BundledCompatibilityTest {
     assertThat(chronology(former, stockport)).isEqualTo(chronology(current, stockport));
     assertThatThrownBy(() -> chronology(current + ", 'happened-on': '2026-01-15'", stockport))
         .as("one of two dates is never dropped silently")
-        .isInstanceOf(BadInput.class);
+        .isInstanceOf(InvalidRequestException.class);
   }
 
   private static Map<String, Value> chronology(String row, Framework framework) throws IOException {
@@ -136,13 +136,14 @@ class BundledCompatibilityTest {
   }
 
   private static Command.DoStep read(String json, Framework framework) throws IOException {
-    Form form = Form.of((ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"')));
-    Command.OnCase command = CaseForms.read(form, framework);
-    form.done();
+    JsonRequest form =
+        JsonRequest.of((ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"')));
+    Command.OnCase command = CaseCommandParser.read(form, framework);
+    form.validate();
     return (Command.DoStep) command;
   }
 
-  private static boolean isRefusedWithout(Ask ask) {
+  private static boolean isRefusedWithout(PathwayQuestion ask) {
     return ask.rule()
         .filter(
             rule ->
@@ -152,7 +153,7 @@ class BundledCompatibilityTest {
   }
 
   /** Whether the released form made clients answer this question or its alternative. */
-  private static boolean isCovered(Ask ask, List<Ask> released) {
+  private static boolean isCovered(PathwayQuestion ask, List<PathwayQuestion> released) {
     return released.stream()
         .filter(old -> old.rule().isPresent())
         .map(old -> old.field().id())
@@ -162,8 +163,8 @@ class BundledCompatibilityTest {
   }
 
   /** The questions of every referral and step, by its path. */
-  private static Map<String, List<Ask>> forms(Framework framework) {
-    Map<String, List<Ask>> forms = new LinkedHashMap<>();
+  private static Map<String, List<PathwayQuestion>> forms(Framework framework) {
+    Map<String, List<PathwayQuestion>> forms = new LinkedHashMap<>();
     for (ReviewType type : framework.pathways()) {
       String path = framework.partnership().value() + "/" + type.id();
       forms.put(path + "/referral", type.referral().asks());
@@ -237,11 +238,12 @@ class BundledCompatibilityTest {
   }
 
   private static Framework newest(String partnership) {
-    return load(partnership, Catalogue.newest(new PartnershipId(partnership)));
+    return load(partnership, BundledFrameworks.newestVersion(new PartnershipId(partnership)));
   }
 
   private static Framework load(String partnership, int version) {
     return LOADED.computeIfAbsent(
-        partnership + version, key -> Catalogue.framework(new PartnershipId(partnership), version));
+        partnership + version,
+        key -> BundledFrameworks.framework(new PartnershipId(partnership), version));
   }
 }

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.api.cases.ReferralFormsBody.AskedBody;
-import org.candour.api.cases.ReferralFormsBody.FormBody;
-import org.candour.casework.command.Who;
+import org.candour.api.cases.ReferralFormsResponse.AskedResponse;
+import org.candour.api.cases.ReferralFormsResponse.FormResponse;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.request.Caller;
-import org.candour.config.Catalogue;
+import org.candour.config.BundledFrameworks;
 import org.candour.framework.Framework;
 import org.candour.pathway.ReviewType;
 import org.candour.tenancy.PersonId;
@@ -24,14 +24,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReferralFormsTest {
 
   static Stream<Framework> frameworks() {
-    return Catalogue.all().values().stream();
+    return BundledFrameworks.all().values().stream();
   }
 
-  private static ReferralFormsBody forms(Framework framework, boolean runs) {
+  private static ReferralFormsResponse forms(Framework framework, boolean runs) {
     String agency = framework.agencies().keySet().iterator().next();
-    return ReferralFormsBody.of(
+    return ReferralFormsResponse.of(
         new Caller(
-            new Who(framework.partnership(), new PersonId("ann")),
+            new TenantUser(framework.partnership(), new PersonId("ann")),
             "Ann",
             List.of(),
             Set.of(agency),
@@ -40,25 +40,27 @@ class ReferralFormsTest {
             framework));
   }
 
-  private static Set<String> ids(List<AskedBody> asked) {
-    return asked.stream().map(one -> one.ask().id()).collect(Collectors.toSet());
+  private static Set<String> ids(List<AskedResponse> asked) {
+    return asked.stream()
+        .map(askedResponse -> askedResponse.ask().id())
+        .collect(Collectors.toSet());
   }
 
   @ParameterizedTest
   @MethodSource("frameworks")
   void is_all_that_the_policy_asks_of_each_type_of_review(Framework framework) {
-    ReferralFormsBody body = forms(framework, false);
+    ReferralFormsResponse body = forms(framework, false);
     assertEquals(1, body.agencies().size());
     assertEquals(framework.agencies().size(), forms(framework, true).agencies().size());
     assertFalse(body.forms().isEmpty());
-    for (FormBody form : body.forms()) {
+    for (FormResponse form : body.forms()) {
       ReviewType type = framework.reviews().get(form.type());
       assertEquals(type.referral().facts(), ids(form.facts()));
       assertEquals(
           type.referral().asks().stream().map(ask -> ask.field().id()).collect(Collectors.toSet()),
           ids(form.answers()));
       assertEquals(type.onlyWhen().isPresent(), form.onlyWhen().isPresent());
-      for (AskedBody asked : form.answers()) {
+      for (AskedResponse asked : form.answers()) {
         assertEquals(asked.ask().rule().isPresent(), asked.needed());
       }
       assertTrue(

@@ -12,7 +12,7 @@ import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.Instant;
 import java.util.Base64;
-import org.candour.api.json.Wire;
+import org.candour.api.json.JsonSerialisation;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class TokenIssuerTest {
   private static final Instant NOW = Instant.parse("2026-01-14T09:15:00Z");
 
   @Test
-  void is_signed_with_RS256_and_says_who_for_whom_and_until_when() throws Exception {
+  void is_signed_with_RS256_and_has_a_subject_audience_and_expiry() throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     generator.initialize(2048);
     KeyPair pair = generator.generateKeyPair();
@@ -37,15 +37,15 @@ class TokenIssuerTest {
     signature.update((token[0] + "." + token[1]).getBytes(StandardCharsets.US_ASCII));
     assertTrue(signature.verify(Base64.getUrlDecoder().decode(token[2])));
 
-    JsonNode claims = Wire.MAPPER.readTree(Base64.getUrlDecoder().decode(token[1]));
+    JsonNode claims = JsonSerialisation.MAPPER.readTree(Base64.getUrlDecoder().decode(token[1]));
     assertEquals("p-\"ann", claims.path("sub").textValue());
     assertEquals("candour", claims.path("aud").textValue());
-    assertEquals(NOW.plus(TokenIssuer.HOLDS).getEpochSecond(), claims.path("exp").longValue());
+    assertEquals(NOW.plus(TokenIssuer.LIFETIME).getEpochSecond(), claims.path("exp").longValue());
     assertFalse(claims.has("groups"));
   }
 
   @Test
-  void needs_a_key_that_is_one() {
+  void needs_a_valid_key() {
     assertThrows(IllegalArgumentException.class, () -> new TokenIssuer("bm9uZQ==", "a", "b"));
   }
 }

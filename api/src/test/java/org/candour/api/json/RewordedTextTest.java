@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.LocalDate;
-import org.candour.api.view.ReckoningBody;
+import org.candour.api.view.DeadlineCalculationResponse;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.time.Counting;
+import org.candour.time.CountingConvention;
 import org.candour.time.Limit;
 import org.candour.time.OfficeDaysCount;
-import org.candour.time.On;
+import org.candour.time.OnDate;
 import org.candour.time.WorkingDays;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,13 +24,16 @@ class RewordedTextTest {
   })
   void is_worded_as_the_release_of_the_client_worded_it(LocalDate description, String expected)
       throws IOException {
-    Limit limit = new OfficeDaysCount(new WorkingDays(15, Counting.RECEIPT_IS_DAY_0));
-    ReckoningBody reckoning =
-        ReckoningBody.of(
-            limit.from(new On(LocalDate.of(2026, 1, 14)), BankHolidays.of("england-and-wales")));
+    Limit limit = new OfficeDaysCount(new WorkingDays(15, CountingConvention.RECEIPT_IS_DAY_0));
+    DeadlineCalculationResponse reckoning =
+        DeadlineCalculationResponse.of(
+            limit.from(
+                new OnDate(LocalDate.of(2026, 1, 14)), BankHolidays.of("england-and-wales")));
 
-    String json = Wire.by(LaterCodes.TODAY, description).writeValueAsString(reckoning);
+    String json =
+        JsonSerialisation.writerFor(ApiVersionFallbacks.TODAY, description)
+            .writeValueAsString(reckoning);
 
-    assertThat(Wire.MAPPER.readTree(json).path("limit").asText()).isEqualTo(expected);
+    assertThat(JsonSerialisation.MAPPER.readTree(json).path("limit").asText()).isEqualTo(expected);
   }
 }

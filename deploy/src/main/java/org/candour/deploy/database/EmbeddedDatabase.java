@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
-import org.candour.deploy.settings.CannotStart;
-import org.candour.deploy.settings.Home;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.StartupException;
 
 /**
  * The MariaDB server that the service starts when no external database is configured. It listens on
@@ -25,21 +25,23 @@ public final class EmbeddedDatabase implements AutoCloseable {
    * The server-side statement timeout, needed because a query keeps running after its client
    * disconnects.
    */
-  static final Duration LONGEST_STATEMENT = Duration.ofSeconds(60);
+  static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(60);
 
   private static final Logger LOG = Logger.getLogger(EmbeddedDatabase.class.getName());
-  private static final Executor IN_A_WHILE = CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS);
+  private static final Executor AFTER_RESTART_DELAY =
+      CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS);
 
-  private final ServerOptions options;
-  private final Accounts accounts;
-  private ServerProcess process;
+  private final MariaDbOptions options;
+  private final EmbeddedDatabaseAccounts accounts;
+  private MariaDbProcess process;
   private boolean closed;
 
-  private EmbeddedDatabase(ServerOptions options, Accounts accounts, Path log, PidFile pid)
-      throws CannotStart {
+  private EmbeddedDatabase(
+      MariaDbOptions options, EmbeddedDatabaseAccounts accounts, Path log, PidFile pid)
+      throws StartupException {
     this.options = options;
     this.accounts = accounts;
-    this.process = ready(options, accounts, log, pid);
+    this.process = launchAndAwait(options, accounts, log, pid);
   }
 
   /**
@@ -47,59 +49,63 @@ public final class EmbeddedDatabase implements AutoCloseable {
    * initialising the data first if necessary. Any orphaned server still running on the same data is
    * stopped beforehand.
    */
-  public static EmbeddedDatabase start(Path programs, Home home) throws CannotStart {
-    return start(programs, home, LONGEST_STATEMENT);
+  public static EmbeddedDatabase start(Path programs, DataDirectory home) throws StartupException {
+    return start(programs, home, STATEMENT_TIMEOUT);
   }
 
-  static EmbeddedDatabase start(Path programs, Home home, Duration longestStatement)
-      throws CannotStart {
-    Programs server = Programs.in(programs);
+  static EmbeddedDatabase start(Path programs, DataDirectory home, Duration longestStatement)
+      throws StartupException {
+    MariaDbBinaries server = MariaDbBinaries.in(programs);
     Path folder = home.folder("database");
     PidFile pid = new PidFile(folder.resolve("server.pid"));
-    DataFolder data = new DataFolder(folder.resolve("data"));
+    MariaDbDataFolder data = new MariaDbDataFolder(folder.resolve("data"));
     pid.stopOrphan(data.path());
     data.prepare(server);
-    ServerOptions options =
-        new ServerOptions(
+    MariaDbOptions options =
+        new MariaDbOptions(
             server, data.path(), folder.resolve("accounts.sql"), freePort(), longestStatement);
     EmbeddedDatabase database =
         new EmbeddedDatabase(
-            options, Accounts.withNewPasswords(), folder.resolve("server.log"), pid);
-    database.watch();
+            options,
+            EmbeddedDatabaseAccounts.withNewPasswords(),
+            folder.resolve("server.log"),
+            pid);
+    database.restartOnExit();
     return database;
   }
 
-  private static ServerProcess ready(
-      ServerOptions options, Accounts accounts, Path log, PidFile pid) throws CannotStart {
+  private static MariaDbProcess launchAndAwait(
+      MariaDbOptions options, EmbeddedDatabaseAccounts accounts, Path log, PidFile pid)
+      throws StartupException {
     Path init = accounts.writeTo(options.init());
     try {
-      ServerProcess process = options.launch(log, pid);
+      MariaDbProcess process = options.launch(log, pid);
       process.awaitReady(options.port());
       return process;
     } finally {
-      Accounts.remove(init);
+      EmbeddedDatabaseAccounts.remove(init);
     }
   }
 
-  private synchronized void watch() {
-    var unused = process.process().onExit().thenRunAsync(this::startAgain, IN_A_WHILE);
+  private synchronized void restartOnExit() {
+    var unused = process.process().onExit().thenRunAsync(this::restart, AFTER_RESTART_DELAY);
   }
 
   /**
    * Restarts the server after an unexpected exit, with the same port and passwords, and retries
    * until it is up.
    */
-  private synchronized void startAgain() {
+  private synchronized void restart() {
     if (closed) {
       return;
     }
     LOG.severe(() -> "The database has ended, and is started again. See " + process.log() + ".");
     try {
-      process = ready(options, accounts, process.log(), process.pid());
-    } catch (CannotStart e) {
+      process = launchAndAwait(options, accounts, process.log(), process.pid());
+    } catch (StartupException e) {
       LOG.severe(e.getMessage());
     }
-    watch();
+    restartOnExit();
   }
 
   /** Returns the schema owner's login, which has no statement timeout. */
@@ -119,11 +125,11 @@ public final class EmbeddedDatabase implements AutoCloseable {
     process.stop();
   }
 
-  private static int freePort() throws CannotStart {
+  private static int freePort() throws StartupException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     } catch (IOException e) {
-      throw new CannotStart(
+      throw new StartupException(
           "No port is free on this computer for the database: " + e.getMessage(), e);
     }
   }

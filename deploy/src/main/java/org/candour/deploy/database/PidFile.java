@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import org.candour.deploy.settings.CannotStart;
+import org.candour.deploy.settings.StartupException;
 
 /**
  * Records the process ID of the embedded database. If the service is killed, the orphaned server
  * keeps the lock on the data and would make the next start fail.
  */
 record PidFile(Path file) {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long STOP_TIMEOUT_SECONDS = 60;
 
   void write(Process server) throws IOException {
     Files.writeString(file, Long.toString(server.pid()));
@@ -33,21 +33,21 @@ record PidFile(Path file) {
    * Stops the recorded process, but only if it is a server on this data directory, because process
    * IDs are reused.
    */
-  void stopOrphan(Path data) throws CannotStart {
-    Optional<ProcessHandle> orphan = named().filter(process -> servesFrom(process, data));
+  void stopOrphan(Path data) throws StartupException {
+    Optional<ProcessHandle> orphan = recordedProcess().filter(process -> servesFrom(process, data));
     if (orphan.isPresent()) {
       stop(orphan.get());
     }
     delete();
   }
 
-  private Optional<ProcessHandle> named() throws CannotStart {
+  private Optional<ProcessHandle> recordedProcess() throws StartupException {
     try {
       return Files.exists(file)
           ? ProcessHandle.of(Long.parseLong(Files.readString(file).strip()))
           : Optional.empty();
     } catch (IOException e) {
-      throw new CannotStart("The file " + file + " cannot be read: " + e.getMessage(), e);
+      throw new StartupException("The file " + file + " cannot be read: " + e.getMessage(), e);
     } catch (NumberFormatException e) {
       return Optional.empty();
     }
@@ -58,12 +58,12 @@ record PidFile(Path file) {
     return arguments.contains("--datadir=" + data);
   }
 
-  private static void stop(ProcessHandle orphan) throws CannotStart {
+  private static void stop(ProcessHandle orphan) throws StartupException {
     orphan.destroy();
     try {
-      orphan.onExit().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+      orphan.onExit().orTimeout(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     } catch (CompletionException e) {
-      throw new CannotStart(
+      throw new StartupException(
           "A database server left by an earlier run, process " + orphan.pid() + ", does not stop.",
           e);
     }

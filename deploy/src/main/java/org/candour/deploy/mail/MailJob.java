@@ -11,8 +11,8 @@ import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.casework.Casework;
-import org.candour.casework.mail.OutgoingMail;
-import org.candour.deploy.start.JobRounds;
+import org.candour.casework.mail.MailOutbox;
+import org.candour.deploy.start.FixedDelayJobScheduler;
 import org.candour.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
@@ -27,14 +27,14 @@ import org.eclipse.microprofile.config.Config;
 public class MailJob {
   private static final Logger LOG = Logger.getLogger(MailJob.class.getName());
   private static final Duration PAUSE = Duration.ofSeconds(15);
-  private static final int ROUNDS_A_REMINDER = 120;
+  private static final int RUNS_PER_REMINDER_CHECK = 120;
   private static final Duration LEASE = Duration.ofMinutes(1);
 
   private final String node = UUID.randomUUID().toString();
-  private final OutgoingMail outgoing;
+  private final MailOutbox outgoing;
   private final Casework casework;
-  private final Optional<MailServer> server;
-  private final JobRounds rounds;
+  private final Optional<SmtpServerConfig> server;
+  private final FixedDelayJobScheduler rounds;
   private int round;
 
   /** Required by CDI for its client proxy. */
@@ -47,41 +47,42 @@ public class MailJob {
   }
 
   @Inject
-  public MailJob(OutgoingMail outgoing, Casework casework, Config config, JobRounds rounds) {
+  public MailJob(
+      MailOutbox outgoing, Casework casework, Config config, FixedDelayJobScheduler rounds) {
     this.outgoing = outgoing;
     this.casework = casework;
-    this.server = MailServer.of(config);
+    this.server = SmtpServerConfig.of(config);
     this.rounds = rounds;
   }
 
   void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
     if (server.isPresent()) {
-      rounds.begin(PAUSE, this::round, "no mails were sent in this round; it is tried again soon");
+      rounds.start(PAUSE, this::round, "no mails were sent in this round; it is tried again soon");
     }
   }
 
   private void round() {
-    List<PartnershipId> all = outgoing.turn(node, LEASE);
-    if (!all.isEmpty() && round++ % ROUNDS_A_REMINDER == 0) {
+    List<PartnershipId> all = outgoing.acquirePartnerships(node, LEASE);
+    if (!all.isEmpty() && round++ % RUNS_PER_REMINDER_CHECK == 0) {
       all.forEach(this::remind);
     }
-    new MailRound(outgoing, server.orElseThrow(), Optional.empty()).deliver(all);
-    all.forEach(this::record);
+    new MailDeliveryRun(outgoing, server.orElseThrow(), Optional.empty()).deliver(all);
+    all.forEach(this::recordNotices);
   }
 
-  private void record(PartnershipId p) {
+  private void recordNotices(PartnershipId partnership) {
     try {
-      casework.notices().record(p);
+      casework.notices().recordDelivered(partnership);
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, e, () -> "no notices could be recorded in " + p);
+      LOG.log(Level.WARNING, e, () -> "no notices could be recorded in " + partnership);
     }
   }
 
-  private void remind(PartnershipId p) {
+  private void remind(PartnershipId partnership) {
     try {
-      casework.reminders().put(p);
+      casework.reminders().enqueue(partnership);
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, e, () -> "nobody could be reminded in " + p);
+      LOG.log(Level.WARNING, e, () -> "nobody could be reminded in " + partnership);
     }
   }
 }

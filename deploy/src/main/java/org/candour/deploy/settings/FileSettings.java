@@ -24,7 +24,8 @@ public record FileSettings(Path key, Map<String, String> others) {
   private static final int BYTES = 32;
 
   /** Validates the settings and ensures that the key exists. */
-  public static FileSettings by(Settings settings, Home home) throws CannotStart {
+  public static FileSettings fromSettings(LauncherSettings settings, DataDirectory home)
+      throws StartupException {
     Map<String, String> others = new HashMap<>();
     matching(settings, LARGEST, "[1-9][0-9]{0,2}", "a number of megabytes from 1 to 999")
         .ifPresent(value -> others.put(LARGEST, value));
@@ -43,50 +44,51 @@ public record FileSettings(Path key, Map<String, String> others) {
   }
 
   /** Returns the settings as application properties. */
-  public Map<String, String> forTheApplication() {
+  public Map<String, String> applicationProperties() {
     Map<String, String> all = new HashMap<>(others);
     all.put(KEY, key.toString());
     return Map.copyOf(all);
   }
 
   /** Returns the path of the key file for this data directory. */
-  public static Path keyOf(Settings settings, Path home) {
+  public static Path keyPath(LauncherSettings settings, Path home) {
     return settings.find(KEY).map(Path::of).orElse(home.resolve("keys").resolve("files.key"));
   }
 
   private static Optional<String> matching(
-      Settings settings, String name, String pattern, String what) throws CannotStart {
+      LauncherSettings settings, String name, String pattern, String what) throws StartupException {
     Optional<String> value = settings.find(name);
     if (value.filter(text -> !text.matches(pattern)).isPresent()) {
-      throw new CannotStart(name + " must be " + what + ". It is \"" + value.get() + "\".");
+      throw new StartupException(name + " must be " + what + ". It is \"" + value.get() + "\".");
     }
     return value;
   }
 
-  private static Path key(Settings settings, Home home) throws CannotStart {
+  private static Path key(LauncherSettings settings, DataDirectory home) throws StartupException {
     boolean named = settings.find(KEY).isPresent();
     home.folder("keys");
-    Path file = keyOf(settings, home.folder());
+    Path file = keyPath(settings, home.folder());
     try {
       if (!named && !Files.exists(file)) {
-        make(file);
+        generateKey(file);
       }
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-        throw new CannotStart(
+        throw new StartupException(
             "Anybody on this computer can read the key in "
                 + file
                 + ", and with it every file. Take that right away: chmod o= "
                 + file
                 + ".");
       }
-      new KeyFile(file).demandSecret(BYTES);
+      new KeyFileValidator(file).requireSecret(BYTES);
     } catch (IOException e) {
-      throw new CannotStart("The key for files " + file + " cannot be read: " + e.getMessage(), e);
+      throw new StartupException(
+          "The key for files " + file + " cannot be read: " + e.getMessage(), e);
     }
     return file.toAbsolutePath().normalize();
   }
 
-  private static void make(Path file) throws IOException {
+  private static void generateKey(Path file) throws IOException {
     byte[] key = new byte[BYTES];
     new SecureRandom().nextBytes(key);
     Path written = file.resolveSibling("files.new");

@@ -19,14 +19,15 @@ public final class MailSettings {
   private static final String FILE = "candour.mail.password.file";
   private static final String FROM = "candour.mail.from";
   private static final int SUBMISSION = 587;
-  private static final List<String> THIS_COMPUTER = List.of("localhost", "127.0.0.1", "::1");
+  private static final List<String> LOOPBACK_HOSTS = List.of("localhost", "127.0.0.1", "::1");
 
   private MailSettings() {}
 
   /**
    * Returns the complete application properties, which are empty if no mail server is configured.
    */
-  public static Map<String, String> forTheApplication(Settings settings) throws CannotStart {
+  public static Map<String, String> applicationProperties(LauncherSettings settings)
+      throws StartupException {
     Optional<String> host = settings.find(HOST);
     if (host.isEmpty()) {
       return Map.of();
@@ -40,8 +41,8 @@ public final class MailSettings {
     if (settings.find(USER).isPresent()) {
       all.put(USER, settings.require(USER, HOST));
       all.put(PASSWORD, password(settings));
-      if (all.get(ENCRYPTION).equals("none") && !THIS_COMPUTER.contains(host.get())) {
-        throw new CannotStart(
+      if (all.get(ENCRYPTION).equals("none") && !LOOPBACK_HOSTS.contains(host.get())) {
+        throw new StartupException(
             ENCRYPTION
                 + " is none, so the password for "
                 + host.get()
@@ -51,32 +52,32 @@ public final class MailSettings {
     return Map.copyOf(all);
   }
 
-  private static String encryption(Settings settings) throws CannotStart {
+  private static String encryption(LauncherSettings settings) throws StartupException {
     String value = settings.find(ENCRYPTION).orElse("starttls");
     if (!List.of("starttls", "tls", "none").contains(value)) {
-      throw new CannotStart(
+      throw new StartupException(
           ENCRYPTION + " must be starttls, tls or none. It is \"" + value + "\".");
     }
     return value;
   }
 
-  private static String from(Settings settings) throws CannotStart {
+  private static String from(LauncherSettings settings) throws StartupException {
     String value = settings.require(FROM, HOST);
     if (!value.matches("[!-?A-~]+@[A-Za-z0-9.-]+")) {
-      throw new CannotStart(
+      throw new StartupException(
           FROM + " must be an email address such as candour@example.org. It is \"" + value + "\".");
     }
     return value;
   }
 
-  private static String password(Settings settings) throws CannotStart {
+  private static String password(LauncherSettings settings) throws StartupException {
     if (settings.find(FILE).isEmpty()) {
       return settings.require(PASSWORD, USER);
     }
     Path file = Path.of(settings.require(FILE, USER));
     try {
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-        throw new CannotStart(
+        throw new StartupException(
             "Anybody on this computer can read the password in "
                 + file
                 + ". Take that right away: chmod o= "
@@ -85,7 +86,7 @@ public final class MailSettings {
       }
       return Files.readString(file).strip();
     } catch (IOException e) {
-      throw new CannotStart(FILE + " names " + file + ", which cannot be read: " + e, e);
+      throw new StartupException(FILE + " names " + file + ", which cannot be read: " + e, e);
     }
   }
 }

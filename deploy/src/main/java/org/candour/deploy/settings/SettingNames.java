@@ -11,7 +11,7 @@ import java.util.TreeSet;
  */
 public final class SettingNames {
   /** The service's own settings, matching the settings documentation. */
-  public static final Set<String> OURS =
+  public static final Set<String> SERVICE_SETTINGS =
       Set.of(
           "candour.address",
           "candour.address.public",
@@ -76,12 +76,12 @@ public final class SettingNames {
           "mp.jwt.verify.publickey.location",
           "mp.jwt.verify.token.age");
 
-  private static final String BEGIN = "(?i)(candour|mp.jwt)[._].+";
+  private static final String KNOWN_PREFIX = "(?i)(candour|mp.jwt)[._].+";
 
   private SettingNames() {}
 
   public static Set<String> all() {
-    Set<String> all = new TreeSet<>(OURS);
+    Set<String> all = new TreeSet<>(SERVICE_SETTINGS);
     all.addAll(OTHERS);
     return all;
   }
@@ -89,7 +89,7 @@ public final class SettingNames {
   /** Returns the given names, as written, that have a known prefix but match no setting. */
   static Set<String> unknown(Set<String> properties, Map<String, String> environment) {
     Set<String> unknown = new TreeSet<>(properties);
-    unknown.removeIf(name -> !name.matches(BEGIN) || all().contains(name));
+    unknown.removeIf(name -> !name.matches(KNOWN_PREFIX) || all().contains(name));
     Set<String> written = all();
     for (String name : all()) {
       String plain = name.replaceAll("[^A-Za-z0-9]", "_");
@@ -97,7 +97,7 @@ public final class SettingNames {
       written.add(plain.toUpperCase(Locale.ROOT));
     }
     environment.keySet().stream()
-        .filter(name -> name.matches(BEGIN) && !written.contains(name))
+        .filter(name -> name.matches(KNOWN_PREFIX) && !written.contains(name))
         .forEach(unknown::add);
     return unknown;
   }

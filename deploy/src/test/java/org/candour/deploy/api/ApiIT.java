@@ -49,10 +49,10 @@ class ApiIT {
 
   @ArquillianResource private URI application;
 
-  private Schemas schemas;
-  private Client team;
-  private Client scrutineer;
-  private Client dudley;
+  private ServedOpenApiSchemas schemas;
+  private TestApiClient team;
+  private TestApiClient scrutineer;
+  private TestApiClient dudley;
 
   @Deployment(testable = false)
   public static WebArchive application() {
@@ -61,8 +61,11 @@ class ApiIT {
 
   @BeforeEach
   void signIn() {
-    Client nobody = new Client(api(), Optional.empty(), new Schemas("components: {}"));
-    schemas = new Schemas(nobody.send(nobody.request("/openapi").GET()).must(200).whole().body());
+    TestApiClient nobody =
+        new TestApiClient(api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
+    schemas =
+        new ServedOpenApiSchemas(
+            nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body());
     team = as("grace-adeyemi");
     scrutineer = as("imran-qureshi");
     dudley = as("angela-dunn");
@@ -72,12 +75,12 @@ class ApiIT {
     return application.resolve("api");
   }
 
-  private Client as(String person) {
+  private TestApiClient as(String person) {
     return with(Optional.of(token(person, issuer(), "candour", Instant.now())));
   }
 
-  private Client with(Optional<String> token) {
-    return new Client(api(), token, schemas);
+  private TestApiClient with(Optional<String> token) {
+    return new TestApiClient(api(), token, schemas);
   }
 
   private static String issuer() {
@@ -92,7 +95,7 @@ class ApiIT {
   // --- responses match the OpenAPI specification ---
 
   @Test
-  void every_reading_fits_its_schema() {
+  void every_get_response_matches_its_schema() {
     team.get("/partnerships", "Partnerships");
     team.get(MK, "Desk");
     team.get(MK + "/frameworks", "FrameworkVersions");
@@ -116,7 +119,7 @@ class ApiIT {
         .body()
         .path("bodies")
         .forEach(b -> team.get(MK + "/bodies/" + b.path("body").asText(), "Body"));
-    team.get(MK + "/bodies/no-such-body").must(404);
+    team.get(MK + "/bodies/no-such-body").expectStatus(404);
     assertTrue(team.get(MK + "/duties", "Duties").body().path("duties").size() > 0);
   }
 
@@ -136,82 +139,88 @@ class ApiIT {
     assertFalse(changed.path("more").asBoolean());
     String next = changed.path("mark").asText();
     assertEquals(0, team.get(MK + "/cases?since=" + next, "Cases").body().path("total").asInt());
-    assertTrue(team.get(MK + "/cases?since=yesterday").must(400).reasons().contains("“mark”"));
+    assertTrue(
+        team.get(MK + "/cases?since=yesterday").expectStatus(400).reasons().contains("“mark”"));
     String journal = MK + "/cases/" + reference + "/journal";
     int entries = team.get(journal, "Journal").body().path("entries").size();
     assertEquals(
         1, team.get(journal + "?since=" + (entries - 1), "Journal").body().path("entries").size());
-    what_the_pages_tell_around_a_referral();
+    the_referral_context_shown_on_the_pages_is_available();
   }
 
-  private void what_the_pages_tell_around_a_referral() {
+  private void the_referral_context_shown_on_the_pages_is_available() {
     String facts = "{'facts': {'subject-name': 'Wren Quillfeather'}}";
-    assertEquals(0, team.post(MK + "/referred-before", facts).must(200).body().at("/cases").size());
+    assertEquals(
+        0, team.post(MK + "/referred-before", facts).expectStatus(200).body().at("/cases").size());
     String reference = refer();
     String aCase = MK + "/cases/" + reference;
     team.post(aCase + "/entries", facts.replace("{'facts'", "{'do': 'record-facts', 'facts'"))
-        .must(200);
-    JsonNode before = team.post(MK + "/referred-before", facts).must(200).body();
+        .expectStatus(200);
+    JsonNode before = team.post(MK + "/referred-before", facts).expectStatus(200).body();
     assertEquals(List.of(reference), before.findValuesAsText("reference"));
-    Client priya = as("priya-nair");
+    TestApiClient priya = as("priya-nair");
     assertEquals(
-        0, priya.post(MK + "/referred-before", facts).must(200).body().at("/cases").size());
+        0, priya.post(MK + "/referred-before", facts).expectStatus(200).body().at("/cases").size());
 
     team.get(aCase + "/agency-mails", "AgencyMails");
-    scrutineer.get(aCase + "/agency-mails").must(404);
+    scrutineer.get(aCase + "/agency-mails").expectStatus(404);
 
     String packs = aCase + "/reviews/review-1/packs";
-    team.post(packs, "").must(201);
+    team.post(packs, "").expectStatus(201);
     for (int n = 0; n < 90 && team.get(packs + "/1").body().path("pages").asInt() == 0; n++) {
       LockSupport.parkNanos(1_000_000_000);
     }
     String notes = packs + "/1/notes";
-    JsonNode noted = team.post(notes, "{'part': 1, 'text': 'Ask why.'}").must(200).body();
+    JsonNode noted = team.post(notes, "{'part': 1, 'text': 'Ask why.'}").expectStatus(200).body();
     assertEquals("Ask why.", noted.at("/parts/0/note").asText());
     assertFalse(scrutineer.get(packs + "/1", "Pack").whole().body().contains("Ask why."));
-    assertFalse(team.post(notes, "{'part': 1}").must(200).whole().body().contains("Ask why."));
-    team.post(notes, "{'part': 99, 'text': 'Ask why.'}").must(422);
-    priya.post(notes, "{'part': 1, 'text': 'Ask why.'}").must(404);
+    assertFalse(
+        team.post(notes, "{'part': 1}").expectStatus(200).whole().body().contains("Ask why."));
+    team.post(notes, "{'part': 99, 'text': 'Ask why.'}").expectStatus(422);
+    priya.post(notes, "{'part': 1, 'text': 'Ask why.'}").expectStatus(404);
   }
 
   @Test
-  void a_parameter_that_is_not_known_is_passed_over_and_named() {
-    Client.Answer answer = team.get(MK + "/cases?pge=2&colour=a%0Ab&page=1", "Cases");
+  void an_unknown_parameter_is_ignored_and_reported() {
+    TestApiClient.ApiResponse answer = team.get(MK + "/cases?pge=2&colour=a%0Ab&page=1", "Cases");
     assertEquals("colour, pge (page?)", answer.header("Candour-Unknown-Parameters"));
     assertEquals("", team.get(MK + "/cases?page=1").header("Candour-Unknown-Parameters"));
   }
 
   @Test
-  void the_business_unit_puts_a_case_on_hold_and_erases_none_that_is_not_past_its_time() {
-    String reference = team.get(MK + "/cases").must(200).body().at("/cases/0/reference").asText();
+  void the_business_unit_puts_a_case_on_hold_and_cannot_erase_one_within_its_retention_period() {
+    String reference =
+        team.get(MK + "/cases").expectStatus(200).body().at("/cases/0/reference").asText();
     String at = MK + "/retention/cases/" + reference + "/entries";
-    JsonNode held = team.post(at, "{'do': 'place-hold', 'reason': 'A claim.'}").must(200).body();
-    assertEquals(List.of(), schemas.wrongWith("Retention", held));
+    JsonNode held =
+        team.post(at, "{'do': 'place-hold', 'reason': 'A claim.'}").expectStatus(200).body();
+    assertEquals(List.of(), schemas.validate("Retention", held));
     JsonNode list = team.get(MK + "/retention", "RetentionList").body();
     assertTrue(list.path("held").findValuesAsText("reference").contains(reference));
-    scrutineer.get(MK + "/retention").must(404);
-    scrutineer.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").must(403);
-    team.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").must(200);
-    team.post(at, "{'do': 'erase-record'}").must(400);
+    scrutineer.get(MK + "/retention").expectStatus(404);
+    scrutineer.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").expectStatus(403);
+    team.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").expectStatus(200);
+    team.post(at, "{'do': 'erase-record'}").expectStatus(400);
     String erase = "{'do': 'erase-record', 'confirm': 'cannot be undone'}";
-    assertTrue(team.post(at, erase).must(422).reasons().contains("not set by this framework"));
+    assertTrue(
+        team.post(at, erase).expectStatus(422).reasons().contains("not set by this framework"));
   }
 
   @Test
-  void the_business_unit_puts_somebody_on_hold() {
+  void the_business_unit_puts_a_persons_record_on_hold() {
     String at = MK + "/retention/people/entries?person=tom-ferris";
-    team.post(at, "{'do': 'place-hold', 'reason': 'A tribunal.'}").must(200);
+    team.post(at, "{'do': 'place-hold', 'reason': 'A tribunal.'}").expectStatus(200);
     JsonNode held = team.get(MK + "/retention/people?person=tom-ferris", "Retention").body();
     assertEquals("A tribunal.", held.path("holdReason").asText());
     assertEquals("tom-ferris", held.at("/kept/person").asText());
-    scrutineer.get(MK + "/retention/people?person=tom-ferris").must(404);
-    team.get(MK + "/retention/people?person=nobody").must(404);
-    team.get(MK + "/retention/people").must(404);
-    team.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").must(200);
+    scrutineer.get(MK + "/retention/people?person=tom-ferris").expectStatus(404);
+    team.get(MK + "/retention/people?person=nobody").expectStatus(404);
+    team.get(MK + "/retention/people").expectStatus(404);
+    team.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").expectStatus(200);
   }
 
   @Test
-  void work_is_counted_whole_unless_a_program_asks_for_less() {
+  void work_is_counted_in_full_unless_the_client_caps_the_count() {
     JsonNode whole = team.get(MK + "/work", "Work").body();
     JsonNode capped = team.get(MK + "/work?capped=true", "Work").body();
     assertFalse(whole.has("more"));
@@ -220,32 +229,36 @@ class ApiIT {
   }
 
   @Test
-  void the_business_unit_has_another_program_told_and_ends_that() {
+  void the_business_unit_creates_and_removes_a_webhook() {
     String at = MK + "/callbacks";
     JsonNode set =
         team.post(at, "{'address': 'https://cases.example.org/told', 'kinds': ['case-referred']}")
-            .must(201)
+            .expectStatus(201)
             .body();
-    assertEquals(List.of(), schemas.wrongWith("Callbacks", set));
+    assertEquals(List.of(), schemas.validate("Callbacks", set));
     String callback = set.at("/made/callback").asText();
     assertTrue(set.at("/made/secret").asText().startsWith("whsec_"));
     assertTrue(team.get(at, "Callbacks").body().path("made").isMissingNode());
     assertTrue(
         team.post(at, "{'address': 'https://169.254.169.254/'}")
-            .must(422)
+            .expectStatus(422)
             .reasons()
             .contains("inside the network"));
     assertTrue(
         team.post(at, "{'address': 'https://cases.example.org/', 'kinds': ['case-refered']}")
-            .must(422)
+            .expectStatus(422)
             .toString()
             .contains("case-referred"));
-    scrutineer.get(at).must(404);
-    scrutineer.post(at, "{'address': 'https://cases.example.org/told'}").must(403);
-    dudley.post(DUDLEY + "/callbacks/" + callback + "/end", "").must(404);
-    team.post(at + "/" + callback + "/secret", "").must(200);
+    scrutineer.get(at).expectStatus(404);
+    scrutineer.post(at, "{'address': 'https://cases.example.org/told'}").expectStatus(403);
+    dudley.post(DUDLEY + "/callbacks/" + callback + "/end", "").expectStatus(404);
+    team.post(at + "/" + callback + "/secret", "").expectStatus(200);
     assertFalse(
-        team.post(at + "/" + callback + "/end", "").must(200).body().toString().contains(callback));
+        team.post(at + "/" + callback + "/end", "")
+            .expectStatus(200)
+            .body()
+            .toString()
+            .contains(callback));
     assertTrue(
         team.get(MK + "/people/journal", "PeopleJournal")
             .body()
@@ -260,51 +273,62 @@ class ApiIT {
     assertTrue(itself.path("steps").toString().contains("serious-incident-notification"));
     String done = "{'do': 'do-step', 'step': 'serious-incident-notification'}";
     String at = MK + "/cases/" + reference + "/entries";
-    assertTrue(team.post(at, done).must(422).reasons().contains("cannot tell yet"));
-    team.post(at, "{'do': 'record-facts', 'facts': {'place': 'our-area'}}").must(200);
-    JsonNode after = team.post(at, done).must(200).body();
+    assertTrue(team.post(at, done).expectStatus(422).reasons().contains("cannot tell yet"));
+    team.post(at, "{'do': 'record-facts', 'facts': {'place': 'our-area'}}").expectStatus(200);
+    JsonNode after = team.post(at, done).expectStatus(200).body();
     assertEquals("met", after.path("itself").path("steps").get(0).path("state").asText());
-    assertTrue(team.post(at, done).must(422).reasons().contains("already been recorded"));
+    assertTrue(team.post(at, done).expectStatus(422).reasons().contains("already been recorded"));
     assertTrue(
-        team.post(at, "{'do': 'do-step', 'step': 'begin'}").must(422).reasons().length() > 0);
+        team.post(at, "{'do': 'do-step', 'step': 'begin'}").expectStatus(422).reasons().length()
+            > 0);
   }
 
   @Test
-  void what_comes_round_outside_a_review_is_recorded_and_taken_back_and_is_on_the_work_list() {
+  void a_recurring_duty_is_recorded_and_withdrawn_and_is_on_the_work_list() {
     String at = MK + "/duties/rapid-review-audit/entries";
-    String said = "{'do': 'do-duty', 'note': 'Nine decisions were looked at.'}";
-    assertTrue(audits(scrutineer));
-    assertTrue(team.post(at, said).must(403).reasons().contains("is for the Independent"));
-    JsonNode body = scrutineer.post(at, said, "Idempotency-Key", "the-audit").must(200).body();
+    String request = "{'do': 'do-duty', 'note': 'Nine decisions were looked at.'}";
+    assertTrue(owesAudit(scrutineer));
+    assertTrue(
+        team.post(at, request).expectStatus(403).reasons().contains("is for the Independent"));
+    JsonNode body =
+        scrutineer.post(at, request, "Idempotency-Key", "the-audit").expectStatus(200).body();
     JsonNode audit = body.path("duties").get(0);
     assertEquals("kept", audit.path("standing").get(0).path("state").asText());
     assertEquals("Nine decisions were looked at.", audit.path("done").get(0).path("note").asText());
-    assertFalse(audits(scrutineer));
-    assertTrue(scrutineer.post(at, said).must(422).reasons().contains("already been recorded"));
+    assertFalse(owesAudit(scrutineer));
+    assertTrue(
+        scrutineer.post(at, request).expectStatus(422).reasons().contains("already been recorded"));
     assertEquals(
         body.path("tag"),
-        scrutineer.post(at, said, "Idempotency-Key", "the-audit").must(200).body().path("tag"));
+        scrutineer
+            .post(at, request, "Idempotency-Key", "the-audit")
+            .expectStatus(200)
+            .body()
+            .path("tag"));
     long place = audit.path("done").get(0).path("place").asLong();
     String erase =
         "{'do': 'erase', 'values': [{'place': "
             + place
             + ", 'field': 'note'}], 'reason': 'It named a child.', 'confirm': 'cannot be undone'}";
-    assertTrue(scrutineer.post(at, erase).must(403).reasons().contains("the business unit"));
-    dudley.post(at, erase).must(404);
-    JsonNode without = team.post(at, erase).must(200).body().path("duties").get(0);
+    assertTrue(
+        scrutineer.post(at, erase).expectStatus(403).reasons().contains("the business unit"));
+    dudley.post(at, erase).expectStatus(404);
+    JsonNode without = team.post(at, erase).expectStatus(200).body().path("duties").get(0);
     assertEquals("Erased", without.path("done").get(0).path("note").asText());
-    assertTrue(team.post(at, erase).must(422).reasons().contains("has been erased already"));
+    assertTrue(
+        team.post(at, erase).expectStatus(422).reasons().contains("has been erased already"));
     String back = "{'do': 'take-back-duty', 'place': " + place + "}";
-    assertEquals(0, team.post(at, back).must(200).body().path("duties").get(0).path("done").size());
-    scrutineer.post(MK + "/duties/no-such-duty/entries", said).must(404);
-    dudley.post(at, said).must(404);
+    assertEquals(
+        0, team.post(at, back).expectStatus(200).body().path("duties").get(0).path("done").size());
+    scrutineer.post(MK + "/duties/no-such-duty/entries", request).expectStatus(404);
+    dudley.post(at, request).expectStatus(404);
   }
 
   /** Checks whether the audit appears on any page of this user's work list. */
-  private static boolean audits(Client somebody) {
+  private static boolean owesAudit(TestApiClient client) {
     int pages = 1;
     for (int page = 1; page <= pages; page++) {
-      JsonNode work = somebody.get(MK + "/work?mine=true&page=" + page, "Work").body();
+      JsonNode work = client.get(MK + "/work?mine=true&page=" + page, "Work").body();
       pages = work.path("pages").asInt();
       if (work.path("due").findValuesAsText("duty").contains("rapid-review-audit")) {
         return true;
@@ -319,20 +343,20 @@ class ApiIT {
     assertEquals("MK Together", policy.path("partnership").asText());
     String text =
         team.send(team.request(MK + "/frameworks/3/policy").header("Accept", "text/markdown").GET())
-            .must(200)
+            .expectStatus(200)
             .whole()
             .body();
     assertTrue(text.contains("**MK-H-06**"), text);
-    team.get(MK + "/frameworks/99/policy").must(404);
-    team.get(DUDLEY + "/frameworks/3/policy").must(404);
+    team.get(MK + "/frameworks/99/policy").expectStatus(404);
+    team.get(DUDLEY + "/frameworks/3/policy").expectStatus(404);
   }
 
   @Test
   void the_language_of_frameworks_is_described_for_anybody() {
-    Client nobody = with(Optional.empty());
-    String reference = nobody.get("/language/reference").must(200).whole().body();
+    TestApiClient nobody = with(Optional.empty());
+    String reference = nobody.get("/language/reference").expectStatus(200).whole().body();
     assertTrue(reference.startsWith("# The framework language"), reference);
-    Client.Answer schema = nobody.get("/language/schema").must(200);
+    TestApiClient.ApiResponse schema = nobody.get("/language/schema").expectStatus(200);
     assertTrue(schema.body().path("$schema").asText().contains("2020-12"), schema::reasons);
   }
 
@@ -369,11 +393,11 @@ class ApiIT {
     assertTrue(
         late.path("warnings").findValuesAsText("path").contains("to be reviewed by"),
         late::toString);
-    for (String theirs : java.util.List.of("/frameworks/trial", "/frameworks/3/trial")) {
+    for (String trialPath : java.util.List.of("/frameworks/trial", "/frameworks/3/trial")) {
       JsonNode others =
           tried(
-              theirs,
-              theirs.contains("/3/")
+              trialPath,
+              trialPath.contains("/3/")
                   ? "partnership: dudley" + example.formatted("no")
                   : text.replaceFirst("(?m)^partnership: mk-together", "partnership: dudley"));
       assertEquals("partnership", others.at("/defects/0/path").asText(), others::toString);
@@ -382,50 +406,50 @@ class ApiIT {
   }
 
   @Test
-  void a_file_that_is_no_text_does_not_take_the_place_of_a_draft() {
-    Client.Answer begun = team.post(MK + "/drafts", "{}").must(201);
+  void a_non_text_file_does_not_replace_a_draft() {
+    TestApiClient.ApiResponse begun = team.post(MK + "/drafts", "{}").expectStatus(201);
     String draft = MK + "/drafts/" + begun.body().at("/draft/draft").asText();
-    Client.Answer refused =
+    TestApiClient.ApiResponse refused =
         team.send(
                 team.request(draft + "/text")
                     .header("Content-Type", "application/yaml")
                     .header("If-Match", begun.header("ETag"))
                     .PUT(HttpRequest.BodyPublishers.ofString("{\\rtf1 name: Milton Keynes}")))
-            .must(400);
+            .expectStatus(400);
     assertTrue(refused.reasons().contains("is formatted text (RTF). Save it"), refused.reasons());
-    assertEquals(begun.body().at("/draft"), team.get(draft).must(200).body().at("/draft"));
-    team.post(draft, "{'do': 'throw-away'}").must(422);
-    team.post(draft, "{'do': 'set-aside'}").must(200);
+    assertEquals(begun.body().at("/draft"), team.get(draft).expectStatus(200).body().at("/draft"));
+    team.post(draft, "{'do': 'throw-away'}").expectStatus(422);
+    team.post(draft, "{'do': 'set-aside'}").expectStatus(200);
     assertEquals(
         "Nobody wrote in it.",
         team.get(MK + "/drafts", "Drafts").body().at("/drafts/0/left").asText());
-    team.post(draft, "{'do': 'throw-away'}").must(200);
-    team.get(draft).must(404);
+    team.post(draft, "{'do': 'throw-away'}").expectStatus(200);
+    team.get(draft).expectStatus(404);
   }
 
   @Test
-  void a_text_that_is_kept_elsewhere_is_tried_and_proposed_without_a_draft() {
+  void an_externally_stored_policy_is_dry_run_and_proposed_without_a_draft() {
     JsonNode drafts = team.get(MK + "/drafts", "Drafts").body();
     String text = team.get(MK + "/frameworks/3", "Framework").body().path("text").asText();
     String trial = MK + "/frameworks/trial/cases";
-    JsonNode begun = team.postYaml(trial, text).must(202).body();
+    JsonNode begun = team.postYaml(trial, text).expectStatus(202).body();
     assertEquals(begun.path("sha256"), team.get(trial, "RunningCases").body().path("sha256"));
     String defect = "{'text': 'name: Nothing', 'inForceFrom': '2026-01-05', 'summary': 'No.'}";
-    team.post(MK + "/proposals", defect).must(422);
+    team.post(MK + "/proposals", defect).expectStatus(422);
     assertEquals(drafts, team.get(MK + "/drafts", "Drafts").body());
   }
 
   private JsonNode tried(String path, String yaml) {
-    JsonNode trial = team.postYaml(MK + path, yaml).must(200).body();
-    assertEquals(java.util.List.of(), schemas.wrongWith("Trial", trial));
+    JsonNode trial = team.postYaml(MK + path, yaml).expectStatus(200).body();
+    assertEquals(java.util.List.of(), schemas.validate("Trial", trial));
     return trial;
   }
 
   @Test
-  void every_invented_case_is_there_with_its_chain_whole() {
+  void every_demo_case_exists_with_an_intact_chain() {
     for (String person :
         new String[] {"grace-adeyemi", "angela-dunn", "fiona-grant", "diane-whitlock"}) {
-      Client client = as(person);
+      TestApiClient client = as(person);
       String partnership =
           client
               .get("/partnerships", "Partnerships")
@@ -464,12 +488,13 @@ class ApiIT {
             .body()
             .at("/reviews/0/reference")
             .asText();
-    scrutineer.get(MK + "/cases/" + reference).must(200);
-    scrutineer.get(DUDLEY + "/scrutiny").must(404);
-    scrutineer.get(MK + "/scrutiny?from=2026-02-30").must(400);
-    team.get("/scrutiny").must(404); // the business unit sees only its own partnership's reviews
+    scrutineer.get(MK + "/cases/" + reference).expectStatus(200);
+    scrutineer.get(DUDLEY + "/scrutiny").expectStatus(404);
+    scrutineer.get(MK + "/scrutiny?from=2026-02-30").expectStatus(400);
+    team.get("/scrutiny")
+        .expectStatus(404); // the business unit sees only its own partnership's reviews
     team.get(MK + "/scrutiny", "ScrutinyReviews");
-    as("helen-marsh").get(MK + "/scrutiny").must(404);
+    as("helen-marsh").get(MK + "/scrutiny").expectStatus(404);
   }
 
   @Test
@@ -477,11 +502,11 @@ class ApiIT {
     String of = MK + "/cases/MK-2026-0002/entries";
     String challenge =
         "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why was housing not asked?'}";
-    Client.Answer fact =
-        scrutineer.post(of, "{'do': 'record-facts', 'facts': {'died': true}}").must(403);
+    TestApiClient.ApiResponse fact =
+        scrutineer.post(of, "{'do': 'record-facts', 'facts': {'died': true}}").expectStatus(403);
     assertTrue(fact.reasons().contains("You scrutinise this partnership"), fact.reasons());
-    team.post(of, challenge).must(403);
-    JsonNode after = scrutineer.post(of, challenge).must(200).body();
+    team.post(of, challenge).expectStatus(403);
+    JsonNode after = scrutineer.post(of, challenge).expectStatus(200).body();
     JsonNode entries = team.get(MK + "/cases/MK-2026-0002/journal").body().path("entries");
     JsonNode last = entries.get(entries.size() - 1);
     assertEquals("scrutiny-noted", last.path("kind").asText());
@@ -490,29 +515,33 @@ class ApiIT {
         "{'do': 'answer-challenge', 'place': "
             + last.path("place").asLong()
             + ", 'text': 'It is asked today.'}";
-    scrutineer.post(of, answer).must(403);
-    team.post(of, answer).must(200);
-    team.post(of, answer).must(422); // already answered
-    team.post(of, answer.replace("'place': ", "'place': 9")).must(422);
+    scrutineer.post(of, answer).expectStatus(403);
+    team.post(of, answer).expectStatus(200);
+    team.post(of, answer).expectStatus(422); // already answered
+    team.post(of, answer.replace("'place': ", "'place': 9")).expectStatus(422);
   }
 
   @Test
   void a_scrutineer_draws_a_sample_that_anybody_can_draw_again() throws NoSuchAlgorithmException {
     String samples = MK + "/scrutiny/samples";
     String draw = "{'from': '2020-01-01', 'to': '2099-12-31', 'size': 3, 'seed': 'api-48213377'}";
-    Client.Answer made =
-        scrutineer.post(samples, draw, "Idempotency-Key", "sample-by-api").must(201);
+    TestApiClient.ApiResponse made =
+        scrutineer.post(samples, draw, "Idempotency-Key", "sample-by-api").expectStatus(201);
     String at = MK + "/scrutiny/samples/" + made.body().at("/sample/place").asLong();
     assertTrue(made.header("Location").endsWith(at), made.header("Location"));
     assertEquals(
         made.body(),
-        scrutineer.post(samples, draw, "Idempotency-Key", "sample-by-api").must(201).body());
+        scrutineer
+            .post(samples, draw, "Idempotency-Key", "sample-by-api")
+            .expectStatus(201)
+            .body());
     JsonNode seen = team.get(at, "Sample").body();
     assertEquals(made.body().path("cases"), seen.path("cases"));
     assertTrue(seen.at("/repeated/same").asBoolean(), seen::toString);
-    for (JsonNode one : seen.path("cases")) {
+    for (JsonNode drawnCase : seen.path("cases")) {
       assertEquals(
-          sha256("api-48213377 " + one.path("reference").asText()), one.path("number").asText());
+          sha256("api-48213377 " + drawnCase.path("reference").asText()),
+          drawnCase.path("number").asText());
     }
     assertTrue(
         team.get(samples, "Samples").body().path("samples").findValuesAsText("seed").stream()
@@ -536,53 +565,63 @@ class ApiIT {
   }
 
   @Test
-  void and_nobody_else_draws_one_or_sees_it_and_what_makes_none_is_refused() {
+  void other_users_cannot_draw_or_see_a_sample_and_invalid_draws_are_refused() {
     String samples = MK + "/scrutiny/samples";
     String draw = "{'from': '2020-01-01', 'to': '2099-12-31', 'size': 3, 'seed': 'mine'}";
-    assertTrue(team.post(samples, draw).must(403).reasons().contains("drawn by the scrutineer"));
-    as("helen-marsh").post(samples, draw).must(404);
-    as("helen-marsh").get(samples).must(404);
-    scrutineer.post(DUDLEY + "/scrutiny/samples", draw).must(404);
-    scrutineer.get(DUDLEY + "/scrutiny/samples").must(404);
-    scrutineer.get(samples + "/1").must(404); // this entry is about people, not a sample
-    scrutineer.get(samples + "/nothing").must(404);
+    assertTrue(
+        team.post(samples, draw).expectStatus(403).reasons().contains("drawn by the scrutineer"));
+    as("helen-marsh").post(samples, draw).expectStatus(404);
+    as("helen-marsh").get(samples).expectStatus(404);
+    scrutineer.post(DUDLEY + "/scrutiny/samples", draw).expectStatus(404);
+    scrutineer.get(DUDLEY + "/scrutiny/samples").expectStatus(404);
+    scrutineer.get(samples + "/1").expectStatus(404); // this entry is about people, not a sample
+    scrutineer.get(samples + "/nothing").expectStatus(404);
     String nothing = draw.replace("2099-12-31", "2020-01-02");
     assertTrue(
-        scrutineer.post(samples, nothing).must(422).reasons().contains("nothing to draw from"));
-    scrutineer.post(samples, draw.replace("'size': 3", "'size': 51")).must(422);
-    scrutineer.post(samples, draw.replace("'mine'", "'two words'")).must(422);
-    scrutineer.post(samples, draw.replace("'seed'", "'sede'")).must(400);
-    scrutineer.post(samples, draw.replace("2099-12-31", "2099-02-30")).must(400);
+        scrutineer
+            .post(samples, nothing)
+            .expectStatus(422)
+            .reasons()
+            .contains("nothing to draw from"));
+    scrutineer.post(samples, draw.replace("'size': 3", "'size': 51")).expectStatus(422);
+    scrutineer.post(samples, draw.replace("'mine'", "'two words'")).expectStatus(422);
+    scrutineer.post(samples, draw.replace("'seed'", "'sede'")).expectStatus(400);
+    scrutineer.post(samples, draw.replace("2099-12-31", "2099-02-30")).expectStatus(400);
   }
 
   @Test
-  void the_description_and_the_meaning_of_a_problem_need_no_sign_in() {
-    Client nobody = with(Optional.empty());
+  void the_specification_and_the_problem_types_need_no_sign_in() {
+    TestApiClient nobody = with(Optional.empty());
     assertTrue(
-        nobody.get("/problems/refused").must(200).whole().body().startsWith("Refused (422)"));
-    nobody.get("/problems/nothing-like-it").must(404);
+        nobody
+            .get("/problems/refused")
+            .expectStatus(200)
+            .whole()
+            .body()
+            .startsWith("Refused (422)"));
+    nobody.get("/problems/nothing-like-it").expectStatus(404);
   }
 
   @Test
-  void a_program_says_which_description_it_was_written_against() {
+  void a_client_states_the_api_version_it_was_written_against() {
     String header = "Candour-Description";
     assertEquals(
         "2026-12-18",
         team.send(team.request(MK + "/cases").header(header, "2026-12-18").GET())
-            .must(200)
+            .expectStatus(200)
             .header(header));
     assertEquals(
         "Candour-Description: “Candour-Description” takes the date of a description of this"
             + " interface: 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26.\n",
         team.send(team.request(MK + "/cases").header(header, "2026-12-19").GET())
-            .must(400)
+            .expectStatus(400)
             .reasons());
   }
 
   // --- authentication and tenancy ---
 
   @Test
-  void a_token_that_does_not_hold_is_no_token() throws Exception {
+  void an_invalid_token_is_treated_as_no_token() throws Exception {
     Instant now = Instant.now();
     String good = token("grace-adeyemi", issuer(), "candour", now);
     String[] parts = good.split("\\.", -1);
@@ -614,32 +653,33 @@ class ApiIT {
               "grace-adeyemi",
               issuer(),
               "candour",
-              now.minus(TokenIssuer.HOLDS).minusSeconds(3_600)),
+              now.minus(TokenIssuer.LIFETIME).minusSeconds(3_600)),
           token("grace-adeyemi", "https://elsewhere.example", "candour", now),
           token("grace-adeyemi", issuer(), "another-service", now),
           "garbage",
           "a.b.c",
           ""
         }) {
-      Client.Answer answer = with(Optional.of(bad)).get("/partnerships").must(401);
+      TestApiClient.ApiResponse answer =
+          with(Optional.of(bad)).get("/partnerships").expectStatus(401);
       assertTrue(answer.header("WWW-Authenticate").startsWith("Bearer"), bad);
     }
-    with(Optional.empty()).get(MK + "/cases").must(401);
+    with(Optional.empty()).get(MK + "/cases").expectStatus(401);
   }
 
   @Test
-  void the_cookie_of_the_pages_is_no_way_in() {
-    Client nobody = with(Optional.empty());
+  void the_session_cookie_does_not_authenticate_api_requests() {
+    TestApiClient nobody = with(Optional.empty());
     String token = token("grace-adeyemi", issuer(), "candour", Instant.now());
     nobody
         .send(nobody.request("/partnerships").header("Cookie", "candour=" + token).GET())
-        .must(401);
+        .expectStatus(401);
   }
 
   @Test
   void what_belongs_to_another_partnership_reads_like_what_does_not_exist() {
-    String theirs = reference(dudley, DUDLEY, 0);
-    JsonNode unknown = team.get(MK + "/cases/MK-2026-9999").must(404).body();
+    String dudleyReference = reference(dudley, DUDLEY, 0);
+    JsonNode unknown = team.get(MK + "/cases/MK-2026-9999").expectStatus(404).body();
     for (String path :
         new String[] {
           DUDLEY,
@@ -647,34 +687,37 @@ class ApiIT {
           DUDLEY + "/work",
           DUDLEY + "/meetings",
           DUDLEY + "/frameworks",
-          DUDLEY + "/cases/" + theirs,
-          DUDLEY + "/cases/" + theirs + "/journal",
-          MK + "/cases/" + theirs,
+          DUDLEY + "/cases/" + dudleyReference,
+          DUDLEY + "/cases/" + dudleyReference + "/journal",
+          MK + "/cases/" + dudleyReference,
           "/partnerships/nowhere",
           "/partnerships/No%20Slug/cases",
           MK + "/frameworks/99",
           MK + "/bodies/no-such-body/meetings/none",
           "/nothing/here"
         }) {
-      assertEquals(unknown, team.get(path).must(404).body(), path);
+      assertEquals(unknown, team.get(path).expectStatus(404).body(), path);
     }
     String entry = "{'do': 'record-facts', 'facts': {'died': true}}";
     assertEquals(
-        unknown, team.post(DUDLEY + "/cases/" + theirs + "/entries", entry).must(404).body());
+        unknown,
+        team.post(DUDLEY + "/cases/" + dudleyReference + "/entries", entry)
+            .expectStatus(404)
+            .body());
     assertEquals(
         unknown,
         team.post(DUDLEY + "/cases", "{'type': 'child-rapid-review', 'agency': 'icb'}")
-            .must(404)
+            .expectStatus(404)
             .body());
-    assertEquals(unknown, as("nobody-at-all").get(MK).must(404).body());
+    assertEquals(unknown, as("nobody-at-all").get(MK).expectStatus(404).body());
   }
 
   // --- the access log ---
 
   @Test
-  void who_has_opened_a_case_is_kept_for_those_who_answer_for_it() {
+  void case_access_is_logged_for_those_who_oversee_it() {
     String at = MK + "/cases/" + refer();
-    Client panel = as("susan-bright");
+    TestApiClient panel = as("susan-bright");
     panel.get(at, "CaseFile");
     panel.get(at, "CaseFile");
     scrutineer.get(at + "/journal", "Journal");
@@ -695,20 +738,20 @@ class ApiIT {
             .anyMatch(c -> c.contains("Scrutineer")),
         all::toString);
     team.get(at + "/readings", "Readings");
-    panel.get(at + "/readings").must(404);
-    dudley.get(at + "/readings").must(404);
-    team.get(at + "/readings?page=nought").must(400);
-    team.get(MK + "/cases/MK-2026-9999/readings").must(404);
+    panel.get(at + "/readings").expectStatus(404);
+    dudley.get(at + "/readings").expectStatus(404);
+    team.get(at + "/readings?page=nought").expectStatus(400);
+    team.get(MK + "/cases/MK-2026-9999/readings").expectStatus(404);
   }
 
   @Test
-  void somebody_who_holds_nothing_there_is_kept_as_refused() {
+  void a_user_without_a_role_is_logged_as_refused() {
     String at = MK + "/cases/" + refer();
-    dudley.get(at).must(404);
+    dudley.get(at).expectStatus(404);
     JsonNode first = team.get(at + "/readings", "Readings").body();
     JsonNode refused = null;
-    for (JsonNode one : first.path("readings")) {
-      refused = one.path("refused").asBoolean() ? one : refused;
+    for (JsonNode logEntry : first.path("readings")) {
+      refused = logEntry.path("refused").asBoolean() ? logEntry : refused;
     }
     assertEquals("Somebody who holds nothing here", refused.path("name").asText());
     assertFalse(refused.has("capacity"), refused::toString);
@@ -716,16 +759,16 @@ class ApiIT {
   }
 
   @Test
-  void whoever_opens_a_meeting_opens_the_cases_on_its_agenda() {
+  void viewing_a_meeting_logs_access_to_the_cases_on_its_agenda() {
     String reference = refer();
     String meeting = meetingOn(reference);
     as("susan-bright").get(meeting, "Meeting");
     JsonNode all = team.get(MK + "/cases/" + reference + "/readings", "Readings").body();
     boolean told = false;
-    for (JsonNode one : all.path("readings")) {
+    for (JsonNode logEntry : all.path("readings")) {
       told |=
-          one.path("what").asText().equals("meeting")
-              && one.path("name").asText().equals("Susan Bright");
+          logEntry.path("what").asText().equals("meeting")
+              && logEntry.path("name").asText().equals("Susan Bright");
     }
     assertTrue(told, all::toString);
   }
@@ -733,17 +776,30 @@ class ApiIT {
   // --- request parsing ---
 
   @Test
-  void what_cannot_be_read_says_where() {
+  void a_parse_error_gives_its_position() {
     String at = MK + "/cases/" + reference(team, MK, 0) + "/entries";
     assertEquals(
         "The body is not valid JSON. Line 2, column 8.",
-        team.post(at, "{'do': 'decide',\n 'x': }").must(400).body().path("detail").asText());
+        team.post(at, "{'do': 'decide',\n 'x': }")
+            .expectStatus(400)
+            .body()
+            .path("detail")
+            .asText());
     assertEquals(
         "“do” is given twice. Line 1, column 16.",
-        team.post(at, "{'do': 'a'   , 'do': 'b'}").must(400).body().path("detail").asText());
+        team.post(at, "{'do': 'a'   , 'do': 'b'}")
+            .expectStatus(400)
+            .body()
+            .path("detail")
+            .asText());
     assertTrue(
-        team.post(at, "").must(400).body().path("detail").asText().startsWith("The body is empty"));
-    team.post(at, "{'a':".repeat(5_000)).must(400);
+        team.post(at, "")
+            .expectStatus(400)
+            .body()
+            .path("detail")
+            .asText()
+            .startsWith("The body is empty"));
+    team.post(at, "{'a':".repeat(5_000)).expectStatus(400);
   }
 
   @Test
@@ -752,36 +808,37 @@ class ApiIT {
     String wrong =
         "{'do': 'endorse', 'reviw': 'review-1', 'step': 7, 'happened': '2026-02-30', 'basis':"
             + " 'rapport'}";
-    String reasons = team.post(at, wrong).must(400).reasons();
+    String reasons = team.post(at, wrong).expectStatus(400).reasons();
     assertTrue(reasons.contains("review: “review” is missing."), reasons);
     assertTrue(reasons.contains("step: “step” must be text."), reasons);
     assertTrue(
         reasons.contains("happened: “happened” is not a date or time that exists."), reasons);
     assertTrue(reasons.contains("basis: “basis” cannot be “rapport”."), reasons);
     assertTrue(reasons.contains("reviw: “reviw” is not known here."), reasons);
-    team.post(at, "{'do': 'dance', 'x': 1}").must(400);
+    team.post(at, "{'do': 'dance', 'x': 1}").expectStatus(400);
   }
 
   @Test
-  void an_unknown_fact_is_met_with_the_nearest() {
+  void an_unknown_fact_gets_a_suggestion() {
     String at = MK + "/cases/" + reference(team, MK, 0) + "/entries";
     JsonNode answer =
-        team.post(at, "{'do': 'record-facts', 'facts': {'dyed': true}}").must(400).body();
+        team.post(at, "{'do': 'record-facts', 'facts': {'dyed': true}}").expectStatus(400).body();
     assertEquals("facts.dyed", answer.at("/reasons/0/field").asText());
     assertEquals("Did you mean “died”?", answer.at("/reasons/0/remedy").asText());
   }
 
   @Test
-  void a_body_over_the_limit_of_its_address_is_not_read() {
+  void a_body_over_the_limit_of_its_endpoint_is_not_read() {
     String longText = "x".repeat(300 * 1024);
     String at = MK + "/cases/" + reference(team, MK, 0) + "/entries";
-    team.post(at, "{'do': 'extend', 'reason': '" + longText + "'}").must(413);
-    team.post(MK + "/bodies/lcrp/meetings", "{'mode': '" + "x".repeat(17 * 1024) + "'}").must(413);
+    team.post(at, "{'do': 'extend', 'reason': '" + longText + "'}").expectStatus(413);
+    team.post(MK + "/bodies/lcrp/meetings", "{'mode': '" + "x".repeat(17 * 1024) + "'}")
+        .expectStatus(413);
     HttpRequest.BodyPublisher unannounced =
         HttpRequest.BodyPublishers.fromPublisher(
             HttpRequest.BodyPublishers.ofString("{\"do\": \"" + longText + "\"}"));
     team.send(team.request(at).header("Content-Type", "application/json").POST(unannounced))
-        .must(413);
+        .expectStatus(413);
   }
 
   @Test
@@ -794,10 +851,10 @@ class ApiIT {
             team.request(MK + "/cases")
                 .header("Content-Type", "text/xml")
                 .POST(HttpRequest.BodyPublishers.ofString("<a/>")))
-        .must(415);
-    team.send(team.request(MK + "/cases").header("Accept", "text/csv").GET()).must(406);
-    team.get(MK + "/cases?page=nought").must(400);
-    team.get(MK + "/cases/" + reference(team, MK, 0) + "?knownAt=yesterday").must(400);
+        .expectStatus(415);
+    team.send(team.request(MK + "/cases").header("Accept", "text/csv").GET()).expectStatus(406);
+    team.get(MK + "/cases?page=nought").expectStatus(400);
+    team.get(MK + "/cases/" + reference(team, MK, 0) + "?knownAt=yesterday").expectStatus(400);
   }
 
   // --- commands and queries ---
@@ -807,22 +864,25 @@ class ApiIT {
     String reference = refer();
     long before = entries(reference);
     String at = MK + "/cases/" + reference + "/entries";
-    String tag = tag(reference);
+    String tag = etag(reference);
     assertTrue(
         team.post(at, "{'do': 'do-step', 'review': 'review-7', 'step': 'begin'}")
-            .must(422)
+            .expectStatus(422)
             .reasons()
             .contains("no such review"));
     assertTrue(
         team.post(at, "{'do': 'do-step', 'review': 'review-1', 'step': 'dance'}")
-            .must(422)
+            .expectStatus(422)
             .reasons()
             .contains("no step called"));
     String option =
         "{'do': 'decide', 'review': 'review-1', 'step': 'recommendation', 'option': 'party'}";
     assertTrue(
-        team.post(at, option, "If-Match", tag).must(422).reasons().contains("no such option"));
-    team.post(MK + "/cases", "{'type': 'no-such-type', 'agency': 'mkcc'}").must(422);
+        team.post(at, option, "If-Match", tag)
+            .expectStatus(422)
+            .reasons()
+            .contains("no such option"));
+    team.post(MK + "/cases", "{'type': 'no-such-type', 'agency': 'mkcc'}").expectStatus(422);
     team.post(MK + "/bodies/no-such-body/meetings", "{'startsAt': '2027-01-04', 'mode': 'remote'}");
     assertEquals(before, entries(reference));
   }
@@ -836,37 +896,38 @@ class ApiIT {
         "{'do': 'do-step', 'review': 'review-1', 'step': 'referral-form', 'happened': '"
             + tomorrow
             + "'}";
-    assertTrue(team.post(at, body).must(422).reasons().contains("cannot lie in the future"));
+    assertTrue(
+        team.post(at, body).expectStatus(422).reasons().contains("cannot lie in the future"));
   }
 
   @Test
-  void an_act_that_rests_on_what_was_seen_says_what_that_was() {
+  void an_act_with_optimistic_locking_must_send_the_etag() {
     String reference = refer();
     String at = MK + "/cases/" + reference + "/entries";
     String correct = "{'do': 'correct', 'place': 2, 'field': 'seriously-harmed', 'value': false}";
     long before = entries(reference);
-    team.post(at, correct).must(428);
-    String stale = tag(reference);
-    team.post(at, "{'do': 'record-facts', 'facts': {'improvements': true}}").must(200);
-    Client.Answer changed = team.post(at, correct, "If-Match", stale).must(412);
-    assertEquals(java.util.List.of(), schemas.wrongWith("CaseChangedProblem", changed.body()));
-    assertEquals(tag(reference), changed.header("ETag"));
+    team.post(at, correct).expectStatus(428);
+    String stale = etag(reference);
+    team.post(at, "{'do': 'record-facts', 'facts': {'improvements': true}}").expectStatus(200);
+    TestApiClient.ApiResponse changed = team.post(at, correct, "If-Match", stale).expectStatus(412);
+    assertEquals(java.util.List.of(), schemas.validate("CaseChangedProblem", changed.body()));
+    assertEquals(etag(reference), changed.header("ETag"));
     assertEquals(before + 1, entries(reference));
-    team.post(at, correct, "If-Match", changed.header("ETag")).must(200);
-    team.post(at, correct, "If-Match", "W/\"weak\"").must(400);
+    team.post(at, correct, "If-Match", changed.header("ETag")).expectStatus(200);
+    team.post(at, correct, "If-Match", "W/\"weak\"").expectStatus(400);
     assertEquals(before + 2, entries(reference));
   }
 
   @Test
-  void a_case_is_compressed_for_whoever_takes_that_and_keeps_its_tag() {
+  void a_case_is_compressed_if_the_client_accepts_that_and_keeps_its_etag() {
     String at = MK + "/cases/" + refer();
     String now = at + "?" + asNow();
-    Client.Answer plain = team.get(now, "CaseFile");
-    Client.Answer small = team.getWith(now, GZIP).must(200);
+    TestApiClient.ApiResponse plain = team.get(now, "CaseFile");
+    TestApiClient.ApiResponse small = team.getWith(now, GZIP).expectStatus(200);
     assertEquals("", plain.header("Content-Encoding"));
     assertEquals("gzip", small.header("Content-Encoding"));
     assertEquals(plain.body(), small.body());
-    for (Client.Answer either : List.of(plain, small)) {
+    for (TestApiClient.ApiResponse either : List.of(plain, small)) {
       assertEquals("Accept-Encoding", either.header("Vary"));
       assertEquals("no-store", either.header("Cache-Control"));
       assertEquals('"' + either.body().path("tag").asText() + '"', either.header("ETag"));
@@ -874,36 +935,39 @@ class ApiIT {
     String correct = "{'do': 'correct', 'place': 2, 'field': 'seriously-harmed', 'value': false}";
     String[] seen = {"If-Match", small.header("ETag"), GZIP[0], GZIP[1]};
     assertEquals(
-        "gzip", team.post(at + "/entries", correct, seen).must(200).header("Content-Encoding"));
+        "gzip",
+        team.post(at + "/entries", correct, seen).expectStatus(200).header("Content-Encoding"));
     assertEquals(
-        "", team.post(at + "/entries", correct, seen).must(412).header("Content-Encoding"));
-    assertEquals("gzip", team.getWith(at + "/journal", GZIP).must(200).header("Content-Encoding"));
+        "", team.post(at + "/entries", correct, seen).expectStatus(412).header("Content-Encoding"));
+    assertEquals(
+        "gzip", team.getWith(at + "/journal", GZIP).expectStatus(200).header("Content-Encoding"));
   }
 
   @Test
-  void an_answer_with_a_secret_is_not_compressed() {
+  void a_response_with_a_secret_is_not_compressed() {
     String told = "{'address': 'https://secret.example.org/told'}";
-    Client.Answer made = dudley.post(DUDLEY + "/callbacks", told, GZIP).must(201);
+    TestApiClient.ApiResponse made =
+        dudley.post(DUDLEY + "/callbacks", told, GZIP).expectStatus(201);
     String callback = made.body().at("/made/callback").asText();
-    dudley.post(DUDLEY + "/callbacks/" + callback + "/end", "").must(200);
+    dudley.post(DUDLEY + "/callbacks/" + callback + "/end", "").expectStatus(200);
     assertTrue(made.body().at("/made/secret").asText().startsWith("whsec_"));
     assertEquals("", made.header("Content-Encoding"));
   }
 
   @Test
-  void of_a_case_only_the_parts_come_that_are_asked_for() {
+  void only_the_requested_parts_of_a_case_are_returned() {
     String at = MK + "/cases/" + refer();
     String now = asNow();
     String only = at + "/parts?" + now + "&only=";
-    Client.Answer whole = team.get(at + "?" + now, "CaseFile");
-    Client.Answer some = team.get(only + "facts,obligations", "CaseParts");
-    assertEquals(whole.header("ETag"), some.header("ETag"));
+    TestApiClient.ApiResponse whole = team.get(at + "?" + now, "CaseFile");
+    TestApiClient.ApiResponse apiResponse = team.get(only + "facts,obligations", "CaseParts");
+    assertEquals(whole.header("ETag"), apiResponse.header("ETag"));
     assertEquals(
         whole
             .body()
             .<ObjectNode>deepCopy()
             .without(List.of("reviews", "itself", "findings", "meetings", "papers", "names")),
-        some.body());
+        apiResponse.body());
     JsonNode steps = team.get(only + "steps", "CaseParts").body();
     assertEquals(whole.body().at("/reviews/0/steps"), steps.at("/reviews/0/steps"));
     assertEquals(whole.body().at("/itself/steps"), steps.at("/itself/steps"));
@@ -911,44 +975,46 @@ class ApiIT {
     String all = "facts,tests,steps,next,obligations,findings,meetings,papers,names";
     assertEquals(whole.body(), team.get(only + all, "CaseParts").body());
     for (String wrong : List.of("", "?only=", "?only=fact", "?only=facts,")) {
-      assertTrue(team.get(at + "/parts" + wrong).must(400).reasons().contains("facts, reviews"));
+      assertTrue(
+          team.get(at + "/parts" + wrong).expectStatus(400).reasons().contains("facts, reviews"));
     }
-    as("priya-nair").get(at + "/parts?only=facts").must(404);
-    dudley.get(at + "/parts?only=facts").must(404);
+    as("priya-nair").get(at + "/parts?only=facts").expectStatus(404);
+    dudley.get(at + "/parts?only=facts").expectStatus(404);
   }
 
   @Test
-  void whoever_has_the_answer_is_told_so_and_has_read_the_case() {
+  void a_not_modified_response_is_still_logged_as_access() {
     String at = MK + "/cases/" + refer();
     String whole = at + "?" + asNow();
-    Client.Answer first = team.get(whole, "CaseFile");
+    TestApiClient.ApiResponse first = team.get(whole, "CaseFile");
     String[] held = {"If-None-Match", first.header(ANSWER_TAG), GZIP[0], GZIP[1]};
-    Client.Answer same = team.getWith(whole, held).must(304);
+    TestApiClient.ApiResponse same = team.getWith(whole, held).expectStatus(304);
     for (String header : List.of("ETag", ANSWER_TAG, "Vary", "Cache-Control")) {
       assertEquals(first.header(header), same.header(header), header);
     }
-    as("susan-bright").getWith(whole, held).must(304);
+    as("susan-bright").getWith(whole, held).expectStatus(304);
     assertTrue(team.get(at + "/readings").body().findValuesAsText("name").contains("Susan Bright"));
-    as("priya-nair").getWith(whole, held).must(404);
-    team.getWith(whole, "If-None-Match", first.header("ETag")).must(200);
-    team.getWith(whole, held[0], held[1], "Candour-Description", "2026-12-23").must(200);
-    team.getWith(at + "?" + asNow(), held).must(200);
+    as("priya-nair").getWith(whole, held).expectStatus(404);
+    team.getWith(whole, "If-None-Match", first.header("ETag")).expectStatus(200);
+    team.getWith(whole, held[0], held[1], "Candour-Description", "2026-12-23").expectStatus(200);
+    team.getWith(at + "?" + asNow(), held).expectStatus(200);
     String facts = at + "/parts?only=facts";
-    String tag = team.getWith(facts, held).must(200).header(ANSWER_TAG);
-    team.getWith(facts, "If-None-Match", "\"other\", " + tag).must(304);
-    team.post(at + "/entries", "{'do': 'record-facts', 'facts': {'improvements': true}}").must(200);
-    team.getWith(facts, "If-None-Match", tag).must(200);
+    String tag = team.getWith(facts, held).expectStatus(200).header(ANSWER_TAG);
+    team.getWith(facts, "If-None-Match", "\"other\", " + tag).expectStatus(304);
+    team.post(at + "/entries", "{'do': 'record-facts', 'facts': {'improvements': true}}")
+        .expectStatus(200);
+    team.getWith(facts, "If-None-Match", tag).expectStatus(200);
   }
 
   @Test
-  void the_answer_comes_again_where_it_changed_without_an_entry_in_the_case() {
+  void the_response_is_resent_if_it_changed_without_a_case_entry() {
     String at = MK + "/cases/" + refer();
-    Client.Answer before = team.get(at, "CaseFile");
+    TestApiClient.ApiResponse before = team.get(at, "CaseFile");
     String named = "{'do': 'name-person', 'person': 'grace-adeyemi', 'name': '%s'}";
-    team.post(MK + "/people/entries", named.formatted("Grace Other")).must(200);
-    Client.Answer after = team.getWith(at, "If-None-Match", before.header(ANSWER_TAG));
-    team.post(MK + "/people/entries", named.formatted("Grace Adeyemi")).must(200);
-    assertEquals("Grace Other", after.must(200).body().at("/names/grace-adeyemi").asText());
+    team.post(MK + "/people/entries", named.formatted("Grace Other")).expectStatus(200);
+    TestApiClient.ApiResponse after = team.getWith(at, "If-None-Match", before.header(ANSWER_TAG));
+    team.post(MK + "/people/entries", named.formatted("Grace Adeyemi")).expectStatus(200);
+    assertEquals("Grace Other", after.expectStatus(200).body().at("/names/grace-adeyemi").asText());
     assertEquals(before.header("ETag"), after.header("ETag"));
   }
 
@@ -961,19 +1027,19 @@ class ApiIT {
   }
 
   @Test
-  void a_key_makes_a_request_safe_to_send_again() {
+  void an_idempotency_key_makes_a_request_safe_to_retry() {
     String reference = refer();
     String at = MK + "/cases/" + reference + "/entries";
     String key = UUID.randomUUID().toString();
     String body = "{'do': 'record-facts', 'facts': {'improvements': true}}";
-    team.post(at, body, "Idempotency-Key", key).must(200);
+    team.post(at, body, "Idempotency-Key", key).expectStatus(200);
     long once = entries(reference);
-    team.post(at, body, "Idempotency-Key", key).must(200);
+    team.post(at, body, "Idempotency-Key", key).expectStatus(200);
     assertEquals(once, entries(reference));
-    team.post(at, body.replace("true", "false"), "Idempotency-Key", key).must(409);
-    team.post(at, body, "Idempotency-Key", "short").must(400);
+    team.post(at, body.replace("true", "false"), "Idempotency-Key", key).expectStatus(409);
+    team.post(at, body, "Idempotency-Key", "short").expectStatus(400);
     String other = refer();
-    team.post(MK + "/cases/" + other + "/entries", body, "Idempotency-Key", key).must(409);
+    team.post(MK + "/cases/" + other + "/entries", body, "Idempotency-Key", key).expectStatus(409);
     assertEquals(once, entries(reference));
   }
 
@@ -982,7 +1048,8 @@ class ApiIT {
     String reference = refer();
     String earlier = Instant.now().toString();
     String at = MK + "/cases/" + reference;
-    team.post(at + "/entries", "{'do': 'record-facts', 'facts': {'improvements': true}}").must(200);
+    team.post(at + "/entries", "{'do': 'record-facts', 'facts': {'improvements': true}}")
+        .expectStatus(200);
     assertFalse(
         team.get(at + "?knownAt=" + earlier, "CaseFile")
             .body()
@@ -991,7 +1058,7 @@ class ApiIT {
             .contains("\"improvements\""));
     assertTrue(
         team.get(at, "CaseFile").body().path("facts").toString().contains("\"improvements\""));
-    team.get(at + "?knownAt=2025-01-01").must(404);
+    team.get(at + "?knownAt=2025-01-01").expectStatus(404);
   }
 
   @Test
@@ -1000,11 +1067,11 @@ class ApiIT {
     String arrive = "{'do': 'arrive', 'person': 'imran-qureshi', 'as': '%s', 'mode': 'in-room'}";
     assertTrue(
         team.post(meeting + "/entries", arrive.formatted("member"))
-            .must(422)
+            .expectStatus(422)
             .reasons()
             .startsWith("person: "));
     JsonNode now =
-        team.post(meeting + "/entries", arrive.formatted("in-attendance")).must(200).body();
+        team.post(meeting + "/entries", arrive.formatted("in-attendance")).expectStatus(200).body();
     assertEquals("not-quorate", now.at("/items/0/quorum/state").asText());
     assertNotEquals("", now.at("/items/0/quorum/says").asText());
   }
@@ -1018,8 +1085,8 @@ class ApiIT {
             meeting + "/entries",
             "{'do': 'arrive', 'person': 'marie-lennox', 'as': 'member', 'mode': 'remote', 'seat':"
                 + " 'local-authority'}")
-        .must(200);
-    Client.Answer seen = dudley.get(meeting, "Meeting");
+        .expectStatus(200);
+    TestApiClient.ApiResponse seen = dudley.get(meeting, "Meeting");
     assertEquals("not-quorate", seen.body().at("/items/0/quorum/state").asText());
     String item = seen.body().at("/items/0/item").asText();
     String decide =
@@ -1028,11 +1095,11 @@ class ApiIT {
             + "', 'option': 'none', 'answers': {'facts-reviewed': 'x', 'immediate-danger': false,"
             + " 'immediate-action': 'x', 'improvement-potential': 'x','alternative-considered':"
             + " 'x', 'template-agreed': true}%s}";
-    dudley.post(meeting + "/entries", decide.formatted("")).must(428);
-    Client.Answer refused =
+    dudley.post(meeting + "/entries", decide.formatted("")).expectStatus(428);
+    TestApiClient.ApiResponse refused =
         dudley
             .post(meeting + "/entries", decide.formatted(""), "If-Match", seen.header("ETag"))
-            .must(422);
+            .expectStatus(422);
     assertTrue(refused.body().toString().contains("DU-C-01"), refused.reasons());
     dudley
         .post(
@@ -1040,7 +1107,7 @@ class ApiIT {
             decide.formatted(", 'basis': 'report', 'happened': '" + Instant.now() + "'"),
             "If-Match",
             seen.header("ETag"))
-        .must(200);
+        .expectStatus(200);
     JsonNode journal =
         dudley.get(DUDLEY + "/cases/" + reference + "/journal", "Journal").body().path("entries");
     JsonNode last = journal.get(journal.size() - 1);
@@ -1056,11 +1123,15 @@ class ApiIT {
     String who = "{'do': 'arrive', 'person': '%s', 'as': '%s', 'mode': 'remote', 'seat': '%s'}";
     dudley
         .post(meeting + "/entries", who.formatted("marie-lennox", "member", "local-authority"))
-        .must(200);
-    dudley.post(meeting + "/entries", who.formatted("neil-carver", "deputy", "health")).must(200);
-    dudley.post(meeting + "/entries", who.formatted("jo-stanton", "member", "police")).must(200);
+        .expectStatus(200);
+    dudley
+        .post(meeting + "/entries", who.formatted("neil-carver", "deputy", "health"))
+        .expectStatus(200);
+    dudley
+        .post(meeting + "/entries", who.formatted("jo-stanton", "member", "police"))
+        .expectStatus(200);
     String item = dudley.get(meeting, "Meeting").body().at("/items/0/item").asText();
-    Client police = as("jo-stanton");
+    TestApiClient police = as("jo-stanton");
     decided(police, meeting, item);
     JsonNode recorded = lastInDudley(reference);
     assertEquals("decision-made", recorded.path("kind").asText());
@@ -1068,22 +1139,22 @@ class ApiIT {
     String entries = DUDLEY + "/cases/" + reference + "/entries";
     String says =
         "{'do': 'answer-record', 'place': " + recorded.path("place").asLong() + ", 'answer': '%s'}";
-    assertTrue(asked(dudley, reference).path("waits").asBoolean());
-    police.post(entries, says.formatted("confirmed")).must(403);
-    dudley.post(entries, says.formatted("right")).must(200);
+    assertTrue(pendingConfirmation(dudley, reference).path("waits").asBoolean());
+    police.post(entries, says.formatted("confirmed")).expectStatus(403);
+    dudley.post(entries, says.formatted("right")).expectStatus(200);
     assertEquals("confirmed", lastInDudley(reference).at("/what/answer").asText());
-    Client council = as("marie-lennox");
-    assertFalse(asked(council, reference).path("waits").asBoolean());
-    JsonNode disputed = council.post(entries, says.formatted("not-there")).must(200).body();
+    TestApiClient council = as("marie-lennox");
+    assertFalse(pendingConfirmation(council, reference).path("waits").asBoolean());
+    JsonNode disputed = council.post(entries, says.formatted("not-there")).expectStatus(200).body();
     assertTrue(disputed.path("findings").toString().contains("were not there"), disputed::toString);
-    assertTrue(asked(council, reference).isMissingNode());
+    assertTrue(pendingConfirmation(council, reference).isMissingNode());
   }
 
   /** Returns this user's pending confirmation of a meeting record on this case. */
-  private static JsonNode asked(Client who, String reference) {
-    for (JsonNode one : who.get(DUDLEY + "/work", "Work").body().path("toConfirm")) {
-      if (one.path("reference").asText().equals(reference)) {
-        return one;
+  private static JsonNode pendingConfirmation(TestApiClient who, String reference) {
+    for (JsonNode confirmation : who.get(DUDLEY + "/work", "Work").body().path("toConfirm")) {
+      if (confirmation.path("reference").asText().equals(reference)) {
+        return confirmation;
       }
     }
     return MissingNode.getInstance();
@@ -1096,18 +1167,20 @@ class ApiIT {
   }
 
   @Test
-  void what_is_said_afterwards_of_a_meeting_is_looked_at_again() {
+  void a_later_correction_of_a_meeting_needs_attention() {
     String reference = dudleyCase();
     String meeting = meetingInDudley(reference);
     String who = "{'do': 'arrive', 'person': '%s', 'as': 'member', 'mode': 'remote', 'seat': '%s'}";
-    dudley.post(meeting + "/entries", who.formatted("marie-lennox", "local-authority")).must(200);
+    dudley
+        .post(meeting + "/entries", who.formatted("marie-lennox", "local-authority"))
+        .expectStatus(200);
     String item = dudley.get(meeting, "Meeting").body().at("/items/0/item").asText();
     decided(meeting, item);
     dudley
         .post(
             meeting + "/entries",
             "{'do': 'declare-interest', 'item': '" + item + "', 'person': 'marie-lennox'}")
-        .must(200);
+        .expectStatus(200);
     JsonNode journal =
         dudley.get(DUDLEY + "/cases/" + reference + "/journal", "Journal").body().path("entries");
     assertEquals("attendance-corrected", journal.get(journal.size() - 1).path("kind").asText());
@@ -1118,15 +1191,15 @@ class ApiIT {
     String meeting = meetingOn(refer());
     JsonNode seen = team.get(meeting, "Meeting").body();
     String item = seen.at("/items/0/item").asText();
-    String said =
+    String request =
         team.post(
                 meeting + "/entries",
                 "{'do': 'decide-item', 'item': '" + item + "', 'option': 'nfa', 'answers': {}}",
                 "If-Match",
                 team.get(meeting, "Meeting").header("ETag"))
-            .must(422)
+            .expectStatus(422)
             .reasons();
-    assertTrue(said.contains("cannot have settled anything"), said);
+    assertTrue(request.contains("cannot have settled anything"), request);
   }
 
   @Test
@@ -1140,76 +1213,76 @@ class ApiIT {
             at,
             "{'do': 'record-facts', 'facts': {'domestic-death': false, 'threshold-disputed':"
                 + " true}}")
-        .must(200);
+        .expectStatus(200);
     team.post(
             at,
             "{'do': 'raise-disagreement', 'review': 'review-1', 'step': 'threshold-dispute',"
                 + " 'reason': 'x'}")
-        .must(200);
+        .expectStatus(200);
     String settle =
         "{'do': 'settle-disagreement', 'review': 'review-1', 'step': 'threshold-dispute', 'option':"
             + " 'neither', 'answers': {}}";
     String alone =
-        as("martin-hale").post(at, settle, "If-Match", tag(reference)).must(422).reasons();
+        as("martin-hale").post(at, settle, "If-Match", etag(reference)).expectStatus(422).reasons();
     assertTrue(alone.contains("is settled at a meeting of Lead Safeguarding Partners"), alone);
 
     String meeting = meetingOf("lsp", reference, "threshold-dispute");
     String arrive =
         "{'do': 'arrive', 'person': '%s', 'as': 'member', 'mode': 'in-room', 'seat': '%s'}";
-    onMeeting(meeting, arrive.formatted("martin-hale", "council")).must(200);
-    onMeeting(meeting, arrive.formatted("james-mbeki", "police")).must(200);
+    onMeeting(meeting, arrive.formatted("martin-hale", "council")).expectStatus(200);
+    onMeeting(meeting, arrive.formatted("james-mbeki", "police")).expectStatus(200);
     String item = team.get(meeting, "Meeting").body().at("/items/0/item").asText();
     String last =
         onMeeting(
                 meeting,
                 "{'do': 'disagree-on-item', 'item': '" + item + "', 'reason': 'x', 'votes': []}")
-            .must(422)
+            .expectStatus(422)
             .reasons();
     assertTrue(last.contains("the last to settle it"), last);
     onMeeting(
             meeting,
             "{'do': 'decide-item', 'item': '" + item + "', 'option': 'neither', 'answers': {}}")
-        .must(200);
+        .expectStatus(200);
     JsonNode settled = lastEntry(reference);
     assertEquals("disagreement-settled", settled.path("kind").asText());
     assertEquals("lsp", settled.at("/what/sitting/body").asText());
     assertEquals(2, settled.at("/what/sitting/present").size());
     onMeeting(
             meeting, "{'do': 'declare-interest', 'item': '" + item + "', 'person': 'martin-hale'}")
-        .must(200);
+        .expectStatus(200);
     assertEquals("attendance-corrected", lastEntry(reference).path("kind").asText());
   }
 
   /**
    * Asserts that a user without access to the case gets the same response as for an unknown case.
    */
-  private void findsNothing(Client who, String reference) {
+  private void assertNotFound(TestApiClient who, String reference) {
     for (String at : List.of("", "/journal", "/access", "/export")) {
-      JsonNode there = who.get(MK + "/cases/" + reference + at).must(404).body();
-      JsonNode nowhere = who.get(MK + "/cases/MK-1999-9999" + at).must(404).body();
-      assertEquals(nowhere, there);
+      JsonNode notFound = who.get(MK + "/cases/" + reference + at).expectStatus(404).body();
+      JsonNode nowhere = who.get(MK + "/cases/MK-1999-9999" + at).expectStatus(404).body();
+      assertEquals(nowhere, notFound);
     }
     String fact = "{'do': 'record-facts', 'facts': {'died': true}}";
-    who.post(MK + "/cases/" + reference + "/entries", fact).must(404);
+    who.post(MK + "/cases/" + reference + "/entries", fact).expectStatus(404);
     String conflict = "{'do': 'declare-conflict', 'person': 'priya-nair'}";
-    who.post(MK + "/cases/" + reference + "/access/entries", conflict).must(404);
+    who.post(MK + "/cases/" + reference + "/access/entries", conflict).expectStatus(404);
     assertFalse(who.get(MK + "/cases?text=" + reference).whole().body().contains(reference));
     assertEquals(
-        0, who.get(MK + "/cases?text=" + reference).must(200).body().path("total").asInt());
+        0, who.get(MK + "/cases?text=" + reference).expectStatus(200).body().path("total").asInt());
     assertFalse(who.get(MK + "/work").whole().body().contains(reference));
   }
 
   @Test
-  void a_case_is_not_found_by_those_it_does_not_concern_and_opens_on_request_for_a_time() {
+  void a_case_is_hidden_from_uninvolved_users_who_may_request_temporary_access() {
     String reference = refer();
-    Client priya = as("priya-nair");
-    findsNothing(priya, reference);
+    TestApiClient priya = as("priya-nair");
+    assertNotFound(priya, reference);
     String ask = "{'reference': '%s', 'reason': 'A sibling was treated here.'}";
     String at = MK + "/access-requests";
-    JsonNode nowhere = priya.post(at, ask.formatted("MK-1999-9999")).must(202).body();
-    assertEquals(nowhere, priya.post(at, ask.formatted(reference)).must(202).body());
-    findsNothing(priya, reference);
-    priya.post(at, "{'reference': '" + reference + "', 'reason': ' '}").must(400);
+    JsonNode nowhere = priya.post(at, ask.formatted("MK-1999-9999")).expectStatus(202).body();
+    assertEquals(nowhere, priya.post(at, ask.formatted(reference)).expectStatus(202).body());
+    assertNotFound(priya, reference);
+    priya.post(at, "{'reference': '" + reference + "', 'reason': ' '}").expectStatus(400);
     JsonNode access = team.get(MK + "/cases/" + reference + "/access", "Access").body();
     assertEquals("A sibling was treated here.", access.at("/requests/0/reason").asText());
     assertTrue(
@@ -1217,67 +1290,75 @@ class ApiIT {
     String entries = MK + "/cases/" + reference + "/access/entries";
     String give = "{'do': 'give-access', 'person': 'priya-nair', 'until': '%s'}";
     String today = LocalDate.now(ZoneId.of("Europe/London")).toString();
-    priya.post(entries, give.formatted(today)).must(404);
-    team.post(entries, give.formatted("2020-01-01")).must(422);
-    team.post(entries, give.formatted(today)).must(200);
+    priya.post(entries, give.formatted(today)).expectStatus(404);
+    team.post(entries, give.formatted("2020-01-01")).expectStatus(422);
+    team.post(entries, give.formatted(today)).expectStatus(200);
     priya.get(MK + "/cases/" + reference, "CaseFile");
     JsonNode reader = team.get(MK + "/cases/" + reference + "/access", "Access").body();
     assertTrue(reader.path("readers").toString().contains("On request, until"));
-    team.post(entries, "{'do': 'end-access', 'person': 'priya-nair'}").must(200);
-    findsNothing(priya, reference);
+    team.post(entries, "{'do': 'end-access', 'person': 'priya-nair'}").expectStatus(200);
+    assertNotFound(priya, reference);
   }
 
   @Test
-  void a_case_is_closed_to_whoever_has_a_conflict_of_interest_in_it() {
+  void a_user_with_a_conflict_of_interest_loses_access_to_the_case() {
     String reference = refer();
     String entries = MK + "/cases/" + reference + "/access/entries";
     scrutineer.get(MK + "/cases/" + reference, "CaseFile");
-    int before = scrutineer.get(MK + "/cases").must(200).body().path("total").asInt();
+    int before = scrutineer.get(MK + "/cases").expectStatus(200).body().path("total").asInt();
     String declare = "{'do': 'declare-conflict', 'person': 'imran-qureshi', 'reason': 'A friend.'}";
-    as("tom-ferris").post(entries, declare).must(403);
-    JsonNode said =
-        scrutineer.post(entries, declare, "Idempotency-Key", "my-conflict").must(200).body();
-    assertFalse(said.path("open").asBoolean());
-    findsNothing(scrutineer, reference);
+    as("tom-ferris").post(entries, declare).expectStatus(403);
+    JsonNode response =
+        scrutineer
+            .post(entries, declare, "Idempotency-Key", "my-conflict")
+            .expectStatus(200)
+            .body();
+    assertFalse(response.path("open").asBoolean());
+    assertNotFound(scrutineer, reference);
     assertEquals(
-        said, scrutineer.post(entries, declare, "Idempotency-Key", "my-conflict").must(200).body());
-    assertEquals(before - 1, scrutineer.get(MK + "/cases").must(200).body().path("total").asInt());
+        response,
+        scrutineer
+            .post(entries, declare, "Idempotency-Key", "my-conflict")
+            .expectStatus(200)
+            .body());
+    assertEquals(
+        before - 1, scrutineer.get(MK + "/cases").expectStatus(200).body().path("total").asInt());
     String ended = "{'do': 'end-conflict', 'person': 'imran-qureshi'}";
-    scrutineer.post(entries, ended).must(404);
-    team.post(entries, ended).must(200);
+    scrutineer.post(entries, ended).expectStatus(404);
+    team.post(entries, ended).expectStatus(200);
     scrutineer.get(MK + "/cases/" + reference, "CaseFile");
     String last =
         team.post(entries, "{'do': 'declare-conflict', 'person': 'grace-adeyemi'}")
-            .must(422)
+            .expectStatus(422)
             .reasons();
     assertTrue(last.contains("Nobody else of the business unit"), last);
   }
 
   @Test
-  void somebody_invited_to_one_item_sees_that_item_and_nothing_else() {
-    String one = refer();
+  void a_user_invited_to_one_item_sees_only_that_item() {
+    String firstReference = refer();
     String other = refer();
-    String meeting = meetingOf("lcrp", one, "recommendation");
+    String meeting = meetingOf("lcrp", firstReference, "recommendation");
     onMeeting(
             meeting,
             "{'do': 'list-item', 'reference': '"
                 + other
                 + "', 'review': 'review-1', 'step': 'recommendation'}")
-        .must(200);
+        .expectStatus(200);
     String item = team.get(meeting, "Meeting").body().at("/items/0/item").asText();
-    Client guest = as("priya-nair");
+    TestApiClient guest = as("priya-nair");
     assertEquals(0, guest.get(meeting, "Meeting").body().path("items").size());
     onMeeting(meeting, "{'do': 'invite', 'item': '" + item + "', 'person': 'priya-nair'}")
-        .must(200);
+        .expectStatus(200);
     JsonNode seen = guest.get(meeting, "Meeting").body();
     assertEquals(1, seen.path("items").size());
-    assertEquals(one, seen.at("/items/0/reference").asText());
+    assertEquals(firstReference, seen.at("/items/0/reference").asText());
     assertFalse(seen.toString().contains(other));
-    findsNothing(guest, one);
-    findsNothing(guest, other);
+    assertNotFound(guest, firstReference);
+    assertNotFound(guest, other);
   }
 
-  private Client.Answer onMeeting(String meeting, String json) {
+  private TestApiClient.ApiResponse onMeeting(String meeting, String json) {
     return team.post(
         meeting + "/entries", json, "If-Match", team.get(meeting, "Meeting").header("ETag"));
   }
@@ -1297,7 +1378,7 @@ class ApiIT {
             + team.post(
                     MK + "/bodies/" + body + "/meetings",
                     "{'startsAt': '" + Instant.now() + "', 'mode': 'in-room'}")
-                .must(201)
+                .expectStatus(201)
                 .body()
                 .path("meeting")
                 .asText();
@@ -1308,7 +1389,7 @@ class ApiIT {
                 + "', 'review': 'review-1', 'step': '"
                 + step
                 + "'}")
-        .must(200);
+        .expectStatus(200);
     return at;
   }
 
@@ -1319,14 +1400,14 @@ class ApiIT {
 
   private static final String ENTRIES = DUDLEY + "/people/entries";
 
-  private Client.Answer people(Client who, String json, String... headers) {
+  private TestApiClient.ApiResponse people(TestApiClient who, String json, String... headers) {
     return who.post(ENTRIES, json, headers);
   }
 
   /** Adds a fictional person who works for the police and returns the id of the appointment. */
   private String worksForThePolice(String sub) {
     people(dudley, "{'do':'name-person','person':'" + sub + "','name':'Invented Person'}")
-        .must(200);
+        .expectStatus(200);
     JsonNode now =
         people(
                 dudley,
@@ -1335,17 +1416,17 @@ class ApiIT {
                     + "','agency':'west-midlands-police','kind':'agency','from':'"
                     + today()
                     + "'}")
-            .must(200)
+            .expectStatus(200)
             .body();
-    assertEquals(List.of(), schemas.wrongWith("People", now));
-    return held(now, sub).path("appointment").asText();
+    assertEquals(List.of(), schemas.validate("People", now));
+    return appointmentsOf(now, sub).path("appointment").asText();
   }
 
   private static String today() {
     return LocalDate.now(ZoneId.of("Europe/London")).toString();
   }
 
-  private static JsonNode held(JsonNode people, String sub) {
+  private static JsonNode appointmentsOf(JsonNode people, String sub) {
     for (JsonNode person : people.path("people")) {
       if (person.path("person").asText().equals(sub)) {
         return person.path("appointments").path(0);
@@ -1354,123 +1435,128 @@ class ApiIT {
     throw new AssertionError(sub + " is not there");
   }
 
-  private static String somebody() {
+  private static String newSubject() {
     return "p-" + UUID.randomUUID();
   }
 
   @Test
-  void whoever_is_appointed_may_come_in_until_it_ends_whatever_token_they_hold() {
-    String sub = somebody();
-    Client person = as(sub);
-    person.get(DUDLEY).must(404);
+  void access_lasts_as_long_as_the_appointment_whatever_the_token() {
+    String sub = newSubject();
+    TestApiClient person = as(sub);
+    person.get(DUDLEY).expectStatus(404);
     String appointment = worksForThePolice(sub);
     person.get(DUDLEY, "Desk");
     person.get(DUDLEY + "/cases", "Cases");
     person.get(DUDLEY + "/people", "People");
-    people(person, "{'do':'name-person','person':'x','name':'X'}").must(403);
-    person.get(DUDLEY + "/people/journal").must(404);
+    people(person, "{'do':'name-person','person':'x','name':'X'}").expectStatus(403);
+    person.get(DUDLEY + "/people/journal").expectStatus(404);
     people(dudley, "{'do':'end-appointment','appointment':'" + appointment + "','because':'left'}")
-        .must(200);
-    person.get(DUDLEY).must(404);
-    person.get(DUDLEY + "/cases").must(404);
-    person.get(DUDLEY + "/people").must(404);
-    people(person, "{'do':'name-person','person':'x','name':'X'}").must(404);
+        .expectStatus(200);
+    person.get(DUDLEY).expectStatus(404);
+    person.get(DUDLEY + "/cases").expectStatus(404);
+    person.get(DUDLEY + "/people").expectStatus(404);
+    people(person, "{'do':'name-person','person':'x','name':'X'}").expectStatus(404);
     assertEquals(0, person.get("/partnerships", "Partnerships").body().path("partnerships").size());
-    JsonNode ended = held(dudley.get(DUDLEY + "/people", "People").body(), sub);
+    JsonNode ended = appointmentsOf(dudley.get(DUDLEY + "/people", "People").body(), sub);
     assertEquals("ended", ended.path("state").asText());
     assertEquals("left", ended.path("because").asText());
   }
 
   @Test
   void what_a_rule_excludes_is_refused_with_it_and_its_place() {
-    String sub = somebody();
+    String sub = newSubject();
     String entries = MK + "/people/entries";
     team.post(entries, "{'do':'name-person','person':'" + sub + "','name':'Invented Person'}")
-        .must(200);
+        .expectStatus(200);
     String leader =
         "{'do':'appoint','person':'"
             + sub
             + "','agency':'mkcc','kind':'post','post':'council-leader','from':'"
             + today()
             + "'%s}";
-    Client.Answer unanswered = team.post(entries, leader.formatted("")).must(422);
+    TestApiClient.ApiResponse unanswered =
+        team.post(entries, leader.formatted("")).expectStatus(422);
     assertTrue(unanswered.reasons().contains("must be answered first"), unanswered::reasons);
-    Client.Answer excluded =
-        team.post(entries, leader.formatted(",'answers':{'chairs-scrutiny':true}")).must(422);
+    TestApiClient.ApiResponse excluded =
+        team.post(entries, leader.formatted(",'answers':{'chairs-scrutiny':true}"))
+            .expectStatus(422);
     JsonNode rule = excluded.body().path("reasons").path(0).path("rule");
     assertEquals("MK-A-25", rule.path("id").asText(), excluded::reasons);
     assertFalse(rule.path("cites").path("section").asText().isEmpty());
-    Client.Answer other = team.post(entries, leader.replace("mkcc", "tvp").formatted("")).must(422);
+    TestApiClient.ApiResponse other =
+        team.post(entries, leader.replace("mkcc", "tvp").formatted("")).expectStatus(422);
     assertTrue(other.reasons().contains("agency: The post of"), other::reasons);
-    team.post(entries, leader.formatted(",'answers':{'chairs-scrutiny':false}")).must(200);
+    team.post(entries, leader.formatted(",'answers':{'chairs-scrutiny':false}")).expectStatus(200);
   }
 
   @Test
-  void nobody_appoints_themself() {
-    Client.Answer self =
+  void users_cannot_appoint_themselves() {
+    TestApiClient.ApiResponse self =
         people(
                 dudley,
                 "{'do':'appoint','person':'angela-dunn','agency':'icb','kind':'agency','from':'"
                     + today()
                     + "'}")
-            .must(403);
+            .expectStatus(403);
     assertTrue(self.reasons().contains("Nobody appoints themself"), self::reasons);
-    JsonNode own = held(dudley.get(DUDLEY + "/people", "People").body(), "angela-dunn");
-    Client.Answer last =
+    JsonNode own = appointmentsOf(dudley.get(DUDLEY + "/people", "People").body(), "angela-dunn");
+    TestApiClient.ApiResponse last =
         people(
                 dudley,
                 "{'do':'end-appointment','because':'left','appointment':'"
                     + own.path("appointment").asText()
                     + "'}")
-            .must(422);
+            .expectStatus(422);
     assertTrue(last.reasons().contains("nobody could appoint anybody"), last::reasons);
   }
 
   @Test
-  void the_people_of_another_partnership_are_not_there() {
-    team.get(DUDLEY + "/people").must(404);
-    team.get(DUDLEY + "/people/journal").must(404);
-    String sub = somebody();
+  void the_people_of_another_partnership_are_not_found() {
+    team.get(DUDLEY + "/people").expectStatus(404);
+    team.get(DUDLEY + "/people/journal").expectStatus(404);
+    String sub = newSubject();
     String appointment = worksForThePolice(sub);
     people(team, "{'do':'end-appointment','appointment':'" + appointment + "','because':'left'}")
-        .must(404);
+        .expectStatus(404);
     team.post(
             MK + "/people/entries",
             "{'do':'end-appointment','appointment':'" + appointment + "','because':'left'}")
-        .must(422);
+        .expectStatus(422);
     assertFalse(team.get(MK + "/people", "People").whole().body().contains(sub));
     as(sub).get(DUDLEY, "Desk");
   }
 
   @Test
-  void what_was_entered_by_mistake_is_withdrawn_on_what_was_seen() {
-    String sub = somebody();
+  void a_mistaken_entry_is_withdrawn_with_a_version_check() {
+    String sub = newSubject();
     worksForThePolice(sub);
-    Client.Answer seen = dudley.get(DUDLEY + "/people", "People");
-    long place = held(seen.body(), sub).path("place").asLong();
+    TestApiClient.ApiResponse seen = dudley.get(DUDLEY + "/people", "People");
+    long place = appointmentsOf(seen.body(), sub).path("place").asLong();
     String withdrawal = "{'do':'withdraw-appointment','place':" + place + "}";
-    people(dudley, withdrawal).must(428);
-    Client.Answer changed = people(dudley, withdrawal, "If-Match", "\"0000\"").must(412);
-    assertEquals(List.of(), schemas.wrongWith("PeopleChangedProblem", changed.body()));
-    people(dudley, withdrawal, "If-Match", seen.header("ETag")).must(200);
-    as(sub).get(DUDLEY).must(404);
+    people(dudley, withdrawal).expectStatus(428);
+    TestApiClient.ApiResponse changed =
+        people(dudley, withdrawal, "If-Match", "\"0000\"").expectStatus(412);
+    assertEquals(List.of(), schemas.validate("PeopleChangedProblem", changed.body()));
+    people(dudley, withdrawal, "If-Match", seen.header("ETag")).expectStatus(200);
+    as(sub).get(DUDLEY).expectStatus(404);
   }
 
   @Test
-  void a_name_is_erased_on_what_was_seen_and_by_the_business_unit_alone() {
-    String sub = somebody();
-    people(dudley, "{'do':'name-person','person':'" + sub + "','name':'Invented Gone'}").must(200);
+  void a_name_is_erased_with_a_version_check_and_only_by_the_business_unit() {
+    String sub = newSubject();
+    people(dudley, "{'do':'name-person','person':'" + sub + "','name':'Invented Gone'}")
+        .expectStatus(200);
     JsonNode entries = dudley.get(DUDLEY + "/people/journal", "PeopleJournal").body();
     long place = entries.path("entries").size();
     String erase =
         "{'do': 'erase', 'values': [{'place': "
             + place
             + ", 'field': 'name'}], 'reason': 'Granted.', 'confirm': 'cannot be undone'}";
-    people(dudley, erase).must(428);
-    people(dudley, erase, "If-Match", "\"0000\"").must(412);
+    people(dudley, erase).expectStatus(428);
+    people(dudley, erase, "If-Match", "\"0000\"").expectStatus(412);
     String tag = dudley.get(DUDLEY + "/people", "People").header("ETag");
-    JsonNode after = people(dudley, erase, "If-Match", tag).must(200).body();
-    assertEquals(List.of(), schemas.wrongWith("People", after));
+    JsonNode after = people(dudley, erase, "If-Match", tag).expectStatus(200).body();
+    assertEquals(List.of(), schemas.validate("People", after));
     assertTrue(after.findValuesAsText("name").contains("Name erased"), after::toString);
     JsonNode journal = dudley.get(DUDLEY + "/people/journal", "PeopleJournal").body();
     assertTrue(journal.path("chain").path("holds").asBoolean());
@@ -1479,8 +1565,8 @@ class ApiIT {
   }
 
   @Test
-  void the_journal_of_a_partnership_holds_and_names_nobody_but_by_their_id() {
-    String sub = somebody();
+  void the_journal_of_a_partnership_verifies_and_identifies_people_only_by_id() {
+    String sub = newSubject();
     worksForThePolice(sub);
     JsonNode journal = dudley.get(DUDLEY + "/people/journal", "PeopleJournal").body();
     assertTrue(journal.path("chain").path("holds").asBoolean());
@@ -1494,18 +1580,18 @@ class ApiIT {
   }
 
   @Test
-  void who_sat_where_is_told_of_any_day() {
+  void seat_holders_can_be_queried_for_any_day() {
     JsonNode then = dudley.get(DUDLEY + "/people?day=2001-01-01", "People").body();
-    assertEquals("planned", held(then, "angela-dunn").path("state").asText());
+    assertEquals("planned", appointmentsOf(then, "angela-dunn").path("state").asText());
     assertTrue(then.path("vacancies").size() > 0);
-    dudley.get(DUDLEY + "/people?day=yesterday").must(400);
+    dudley.get(DUDLEY + "/people?day=yesterday").expectStatus(400);
   }
 
   private void decided(String meeting, String item) {
     decided(dudley, meeting, item);
   }
 
-  private static void decided(Client who, String meeting, String item) {
+  private static void decided(TestApiClient who, String meeting, String item) {
     who.post(
             meeting + "/entries",
             "{'do': 'decide-item', 'item': '"
@@ -1517,7 +1603,7 @@ class ApiIT {
                 + " 'x', 'template-agreed': true}}",
             "If-Match",
             who.get(meeting, "Meeting").header("ETag"))
-        .must(200);
+        .expectStatus(200);
   }
 
   private static String base64(String text) {
@@ -1526,7 +1612,7 @@ class ApiIT {
         .encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static String reference(Client client, String partnership, int row) {
+  private static String reference(TestApiClient client, String partnership, int row) {
     return client
         .get(partnership + "/cases", "Cases")
         .body()
@@ -1536,7 +1622,7 @@ class ApiIT {
         .asText();
   }
 
-  private String tag(String reference) {
+  private String etag(String reference) {
     return team.get(MK + "/cases/" + reference, "CaseFile").header("ETag");
   }
 
@@ -1548,13 +1634,13 @@ class ApiIT {
   }
 
   private String refer() {
-    Client.Answer answer =
+    TestApiClient.ApiResponse answer =
         team.post(
                 MK + "/cases",
                 "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child',"
                     + " 'abuse': 'known', 'seriously-harmed': true},'answers': {'reason': 'A"
                     + " test.'}}")
-            .must(201);
+            .expectStatus(201);
     assertTrue(answer.header("Location").endsWith(answer.body().path("reference").asText()));
     return answer.body().path("reference").asText();
   }
@@ -1563,7 +1649,7 @@ class ApiIT {
     team.post(
             MK + "/cases/" + reference + "/entries",
             "{'do': 'do-step', 'review': 'review-1', 'step': " + step + "}")
-        .must(200);
+        .expectStatus(200);
   }
 
   private String meetingOn(String reference) {
@@ -1576,7 +1662,7 @@ class ApiIT {
     step(reference, "'begin'");
     JsonNode meeting =
         team.post(MK + "/bodies/lcrp/meetings", "{'startsAt': '" + starts + "', 'mode': 'in-room'}")
-            .must(201)
+            .expectStatus(201)
             .body();
     String at = MK + "/bodies/lcrp/meetings/" + meeting.path("meeting").asText();
     team.post(
@@ -1584,7 +1670,7 @@ class ApiIT {
             "{'do': 'list-item', 'reference': '"
                 + reference
                 + "', 'review': 'review-1', 'step': 'recommendation'}")
-        .must(200);
+        .expectStatus(200);
     return at;
   }
 
@@ -1600,7 +1686,7 @@ class ApiIT {
                     + " true},"
                     + happened
                     + "}")
-            .must(201)
+            .expectStatus(201)
             .body()
             .path("reference")
             .asText();
@@ -1611,7 +1697,7 @@ class ApiIT {
                 + " {'records-clause': true},"
                 + happened
                 + "}")
-        .must(200);
+        .expectStatus(200);
     return reference;
   }
 
@@ -1621,7 +1707,7 @@ class ApiIT {
             .post(
                 DUDLEY + "/bodies/rapid-review-meeting/meetings",
                 "{'startsAt': '" + Instant.now() + "', 'mode': 'remote'}")
-            .must(201)
+            .expectStatus(201)
             .body()
             .path("meeting")
             .asText();
@@ -1632,7 +1718,7 @@ class ApiIT {
             "{'do': 'list-item', 'reference': '"
                 + reference
                 + "', 'review': 'review-1', 'step': 'rapid-review'}")
-        .must(200);
+        .expectStatus(200);
     return at;
   }
 }

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.candour.config.Catalogue;
-import org.candour.deploy.launch.FrontDoor;
+import org.candour.config.BundledFrameworks;
+import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
 import org.candour.deploy.launch.SharedService;
 import org.candour.tenancy.PartnershipId;
@@ -37,24 +37,26 @@ class PolicyCommandIT {
 
   private URI service;
   private String token = "";
-  private Client fiona;
-  private Client ben;
+  private TestApiClient fiona;
+  private TestApiClient ben;
   private String text = "";
 
   @BeforeEach
   void signIn(RunningService running) throws IOException, InterruptedException {
-    service = running.address();
-    FrontDoor door = FrontDoor.of(HttpClient.newHttpClient(), service);
-    token = door.token(new FrontDoor.Person("stockport", "fiona-grant"));
+    service = running.baseUrl();
+    DemoSignInClient door = DemoSignInClient.of(HttpClient.newHttpClient(), service);
+    token = door.token(new DemoSignInClient.Person("stockport", "fiona-grant"));
     fiona = client(token);
-    ben = client(door.token(new FrontDoor.Person("stockport", "ben-yardley")));
-    text = fiona.get(OURS + "/frameworks/3").must(200).body().path("text").asText();
+    ben = client(door.token(new DemoSignInClient.Person("stockport", "ben-yardley")));
+    text = fiona.get(OURS + "/frameworks/3").expectStatus(200).body().path("text").asText();
   }
 
-  private Client client(String with) {
-    Client nobody = new Client(api(), Optional.empty(), new Schemas("components: {}"));
-    String description = nobody.send(nobody.request("/openapi").GET()).must(200).whole().body();
-    return new Client(api(), Optional.of(with), new Schemas(description));
+  private TestApiClient client(String with) {
+    TestApiClient nobody =
+        new TestApiClient(api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
+    String description =
+        nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body();
+    return new TestApiClient(api(), Optional.of(with), new ServedOpenApiSchemas(description));
   }
 
   private URI api() {
@@ -70,9 +72,9 @@ class PolicyCommandIT {
   }
 
   @Test
-  void is_checked_compared_and_its_examples_are_played_without_a_service() throws Exception {
+  void is_validated_compared_and_its_examples_are_run_without_a_service() throws Exception {
     String policy = file("framework.yaml", text);
-    file("examples.yaml", Catalogue.examplesText(new PartnershipId("stockport"), 3));
+    file("examples.yaml", BundledFrameworks.examplesText(new PartnershipId("stockport"), 3));
     policy(0, "Nothing is wrong with " + policy, "check", policy);
     policy(0, " examples hold.", "examples", policy);
     String other = file("other.yaml", text.replaceFirst("(\n  referral: Form) A", "$1 B"));
@@ -80,7 +82,7 @@ class PolicyCommandIT {
   }
 
   @Test
-  void is_tried_and_proposed_and_leaves_no_draft_where_that_is_refused() throws Exception {
+  void is_dry_run_and_proposed_and_leaves_no_draft_if_that_is_refused() throws Exception {
     JsonNode before = drafts();
     String same = file("framework.yaml", text);
     policy(0, " cases tried. ", "try", same);
@@ -96,15 +98,18 @@ class PolicyCommandIT {
     policy(1, "A version takes effect tomorrow", "propose", other, "--from", "2026-01-05");
     assertEquals(before, drafts());
 
-    String said = policy(0, " waits for approval by", "propose", other, "--from", day);
-    String version = said.replaceAll("(?s)^Version (\\d+) waits.*", "$1");
+    String printed = policy(0, " waits for approval by", "propose", other, "--from", day);
+    String version = printed.replaceAll("(?s)^Version (\\d+) waits.*", "$1");
     String proposal = OURS + "/proposals/" + version;
     String sha256 = ben.get(proposal, "PolicyVersion").body().path("sha256").asText();
-    ben.post(proposal + "/answer", "{'answer': 'approve', 'sha256': '" + sha256 + "'}").must(200);
+    ben.post(proposal + "/answer", "{'answer': 'approve', 'sha256': '" + sha256 + "'}")
+        .expectStatus(200);
     policy(1, "To undo it on purpose, add --undo.", "propose", same, "--from", "2098-06-01");
     assertEquals(before.path("drafts").size() + 1, drafts().path("drafts").size());
     // so that other tests sharing this service still get the policy they expect
-    fiona.post(OURS + "/frameworks/" + version + "/withdrawal", "{'reason': 'A test.'}").must(200);
+    fiona
+        .post(OURS + "/frameworks/" + version + "/withdrawal", "{'reason': 'A test.'}")
+        .expectStatus(200);
   }
 
   private String policy(int code, String says, String... arguments) throws Exception {
@@ -121,10 +126,10 @@ class PolicyCommandIT {
     typed.environment().put("CANDOUR_TOKEN", token);
     Process process = typed.redirectOutput(output.toFile()).start();
     assertTrue(process.waitFor(3, TimeUnit.MINUTES), "it hangs");
-    String said = Files.readString(output);
-    assertEquals(code, process.exitValue(), said);
-    assertTrue(said.contains(says), said);
-    assertFalse(said.contains("\tat "), said);
-    return said;
+    String printed = Files.readString(output);
+    assertEquals(code, process.exitValue(), printed);
+    assertTrue(printed.contains(says), printed);
+    assertFalse(printed.contains("\tat "), printed);
+    return printed;
   }
 }

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 class ActionsIT extends BrowserTest {
 
   @Test
-  void goes_to_an_agency_that_opens_no_case_and_comes_back_with_what_changed() {
+  void goes_to_an_agency_without_case_access_which_reports_what_changed() {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
-    v.becomes("Grace Adeyemi");
+    BrowserUser v = new BrowserUser(page, "mk-together");
+    v.signInAs("Grace Adeyemi");
     String aCase =
         v.refers(
             "adult-rapid-review",
             "cnwl",
-            Visitor.weekdaysAgo(6),
+            BrowserUser.weekdaysAgo(6),
             Map.of(
                 "subject", "adult",
                 "subject-name", "Adult Maple",
@@ -37,32 +37,32 @@ class ActionsIT extends BrowserTest {
     page.locator("#what-1").fill("Name the lead on the ward board.");
     page.locator("#owner-1").selectOption("mkuh");
     v.date("by-1", LocalDate.now(ZoneId.of("Europe/London")).plusDays(30));
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "actions-added");
     v.press("Save");
-    v.says("Say who leads.");
-    assertNoBarriers(page);
+    v.assertShows("Say who leads.");
+    assertAccessible(page);
 
-    v.becomes("Priya Nair");
-    v.findsNothing(aCase);
+    v.signInAs("Priya Nair");
+    v.assertNotFound(aCase);
     page.navigate(aCase + "/actions/1");
-    v.says("Name the lead on the ward board.");
+    v.assertShows("Name the lead on the ward board.");
     page.locator("input[value='done']").check(new Locator.CheckOptions().setForce(true));
     page.locator("#text").fill("Every ward does since May.");
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "action-reported");
     v.press("Save");
-    v.says("Reported as done");
+    v.assertShows("Reported as done");
 
-    v.becomes("Grace Adeyemi");
+    v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/actions/1");
     v.press("Accept this, and close the action");
     v.open("/actions?which=closed&text=ward+board");
     assertEquals(1, page.locator("tbody tr").count());
-    assertNoBarriers(page);
+    assertAccessible(page);
     page.locator("a:has-text('For a board')").click();
-    v.says("Every ward does since May.");
-    assertNoBarriers(page);
+    v.assertShows("Every ward does since May.");
+    assertAccessible(page);
     screenshot(page, "actions-for-a-board");
   }
 }

@@ -1,6 +1,6 @@
 package org.candour.deploy.browser;
 
-import org.candour.deploy.launch.OfTheProcess;
+import org.candour.deploy.launch.ProcessScopedResource;
 import org.candour.deploy.launch.RunningService;
 import org.candour.deploy.launch.SharedService;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -11,7 +11,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * those without their own.
  */
 final class BrowserExtension implements BeforeAllCallback {
-  private static final OfTheProcess<Chromium> CHROMIUM = new OfTheProcess<>(Chromium::start);
+  private static final ProcessScopedResource<Chromium> CHROMIUM =
+      new ProcessScopedResource<>(Chromium::start);
 
   @Override
   public void beforeAll(ExtensionContext context) {

@@ -22,8 +22,8 @@ public abstract class BrowserTest {
   private final List<BrowserContext> opened = new ArrayList<>();
 
   /** Returns the base URL of the service. */
-  protected static URI address() {
-    return BrowserExtension.service().address();
+  protected static URI baseUrl() {
+    return BrowserExtension.service().baseUrl();
   }
 
   /** Returns the service's log output. */
@@ -64,8 +64,8 @@ public abstract class BrowserTest {
   }
 
   /** Fails with every accessibility violation found. The page must have JavaScript enabled. */
-  protected void assertNoBarriers(Page page) {
-    Barriers.assertNone(page);
+  protected void assertAccessible(Page page) {
+    AccessibilityChecker.assertNoViolations(page);
   }
 
   @AfterEach
@@ -86,7 +86,7 @@ public abstract class BrowserTest {
   }
 
   private Page open(Browser.NewContextOptions options) {
-    return open(options, address());
+    return open(options, baseUrl());
   }
 
   private Page open(Browser.NewContextOptions options, URI service) {

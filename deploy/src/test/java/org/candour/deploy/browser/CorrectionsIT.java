@@ -17,14 +17,14 @@ class CorrectionsIT extends BrowserTest {
   private static final Map<String, String> FACTS =
       Map.of(
           "child-name", "Child Rowan",
-          "council-aware", Visitor.weekdaysAgo(4).toString(),
+          "council-aware", BrowserUser.weekdaysAgo(4).toString(),
           "abuse", "suspected",
           "died", "no",
           "seriously-harmed", "yes",
           "looked-after", "no");
 
-  private static String referred(Visitor v) {
-    return v.refers("child-rapid-review", "dudley-council", Visitor.weekdaysAgo(3), FACTS);
+  private static String referred(BrowserUser v) {
+    return v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(3), FACTS);
   }
 
   /** Returns the correction link of the entry with this title. */
@@ -34,47 +34,47 @@ class CorrectionsIT extends BrowserTest {
   }
 
   @Test
-  void an_answer_is_replaced_after_a_look_over_it() {
+  void an_answer_is_replaced_after_a_preview() {
     Page page = page();
-    Visitor v = new Visitor(page, "dudley");
-    v.becomes("Angela Dunn");
+    BrowserUser v = new BrowserUser(page, "dudley");
+    v.signInAs("Angela Dunn");
     String aCase = referred(v);
     page.navigate(aCase + "/history");
     correct(page, "Referred").click();
     v.press("Continue");
-    v.says("Choose one thing");
+    v.assertShows("Choose one thing");
     v.answer("field", "safeguarding-lead");
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "correct-choose");
     v.press("Continue");
     assertEquals("Invented words.", page.locator("[name='value-safeguarding-lead']").inputValue());
     v.press("Continue");
-    v.says("This is what stands now");
+    v.assertShows("This is what stands now");
     v.answer("value-safeguarding-lead", "Head of year");
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "correct-value");
     v.press("Continue");
-    v.says("Check the correction");
-    v.says("Head of year");
-    assertNoBarriers(page);
+    v.assertShows("Check the correction");
+    v.assertShows("Head of year");
+    assertAccessible(page);
     screenshot(page, "correct-check");
     v.press("Record the correction");
-    v.says("The correction has been recorded");
-    v.says("“Who is your organisation's safeguarding lead?” was corrected");
-    assertNoBarriers(page);
+    v.assertShows("The correction has been recorded");
+    v.assertShows("“Who is your organisation's safeguarding lead?” was corrected");
+    assertAccessible(page);
     screenshot(page, "history-corrected");
   }
 
   @Test
-  void a_correction_that_was_overtaken_keeps_what_was_written() {
+  void a_correction_that_hits_a_conflict_keeps_what_was_written() {
     Page page = page();
-    Visitor v = new Visitor(page, "dudley");
-    v.becomes("Angela Dunn");
+    BrowserUser v = new BrowserUser(page, "dudley");
+    v.signInAs("Angela Dunn");
     String aCase = referred(v);
     page.navigate(aCase + "/history");
     String href = correct(page, "Referred").getAttribute("href");
     page.navigate(href + "?field=happened");
-    v.date("when", Visitor.weekdaysAgo(2));
+    v.date("when", BrowserUser.weekdaysAgo(2));
     v.press("Continue");
     Page other = page.context().newPage();
     other.navigate(aCase + "/facts");
@@ -85,62 +85,64 @@ class CorrectionsIT extends BrowserTest {
     other.waitForURL("**?done=facts");
     v.press("Record the correction");
     assertTrue(page.title().startsWith("Error: "), page.title());
-    v.says("This changed while you had it open");
+    v.assertShows("This changed while you had it open");
     assertEquals(
-        Integer.toString(Visitor.weekdaysAgo(2).getDayOfMonth()),
+        Integer.toString(BrowserUser.weekdaysAgo(2).getDayOfMonth()),
         page.locator("[name='when-day']").inputValue());
     screenshot(page, "correct-overtaken");
     v.press("Continue");
     v.press("Record the correction");
-    v.says("The correction has been recorded");
+    v.assertShows("The correction has been recorded");
   }
 
   @Test
   void an_entry_that_never_happened_is_withdrawn_without_scripts_and_owed_again() {
     Page page = pageWithoutJavaScript();
-    Visitor v = new Visitor(page, "dudley");
-    v.becomes("Angela Dunn");
+    BrowserUser v = new BrowserUser(page, "dudley");
+    v.signInAs("Angela Dunn");
     Map<String, String> facts = new HashMap<>(FACTS);
-    facts.put("council-aware", Visitor.weekdaysAgo(11).toString());
-    String aCase = v.refers("child-rapid-review", "dudley-council", Visitor.weekdaysAgo(10), facts);
-    v.does(aCase, "scoping-sent", Visitor.weekdaysAgo(9));
+    facts.put("council-aware", BrowserUser.weekdaysAgo(11).toString());
+    String aCase =
+        v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(10), facts);
+    v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     page.navigate(aCase + "/history");
     correct(page, "Scoping template and letter sent").click();
     v.answer("field", "withdrawn");
     v.press("Continue");
-    v.says("Withdraw this entry?");
+    v.assertShows("Withdraw this entry?");
     screenshot(page, "correct-withdraw");
     v.press("Withdraw the entry");
-    v.says("Withdrawn by entry");
+    v.assertShows("Withdrawn by entry");
     page.navigate(aCase + "/steps");
     assertTrue(page.locator(".app-tasks a[href$='/steps/scoping-sent/do']").count() > 0);
   }
 
   @Test
-  void an_arrival_is_withdrawn_after_a_look_at_what_rests_on_it() {
+  void an_arrival_is_withdrawn_after_a_preview_of_what_depends_on_it() {
     Page page = page();
-    Visitor v = new Visitor(page, "dudley");
-    v.becomes("Angela Dunn");
+    BrowserUser v = new BrowserUser(page, "dudley");
+    v.signInAs("Angela Dunn");
     Map<String, String> facts = new HashMap<>(FACTS);
-    facts.put("council-aware", Visitor.weekdaysAgo(11).toString());
-    String aCase = v.refers("child-rapid-review", "dudley-council", Visitor.weekdaysAgo(10), facts);
-    v.does(aCase, "scoping-sent", Visitor.weekdaysAgo(9));
-    v.arrive(v.setsMeeting(aCase, "rapid-review"), "marie-lennox");
+    facts.put("council-aware", BrowserUser.weekdaysAgo(11).toString());
+    String aCase =
+        v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(10), facts);
+    v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
+    v.arrive(v.schedulesMeeting(aCase, "rapid-review"), "marie-lennox");
     page.locator("summary:has-text('Somebody was recorded by mistake')").click();
     page.locator("a:has-text('Withdraw the arrival of Marie Lennox')").first().click();
-    v.says("Withdraw this arrival?");
-    assertNoBarriers(page);
+    v.assertShows("Withdraw this arrival?");
+    assertAccessible(page);
     screenshot(page, "withdraw-arrival");
     v.press("Withdraw the arrival");
-    v.says("The arrival has been withdrawn");
+    v.assertShows("The arrival has been withdrawn");
     assertEquals("away", page.locator("[name='where-marie-lennox']:checked").getAttribute("value"));
   }
 
   @Test
   void the_day_of_publication_is_planned_and_planned_anew() {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
-    v.becomes("Grace Adeyemi");
+    BrowserUser v = new BrowserUser(page, "mk-together");
+    v.signInAs("Grace Adeyemi");
     Map<String, String> facts =
         Map.of(
             "subject", "child",
@@ -149,30 +151,30 @@ class CorrectionsIT extends BrowserTest {
             "died", "no",
             "seriously-harmed", "yes",
             "place", "our-area");
-    String aCase = v.refers("child-rapid-review", "tvp", Visitor.weekdaysAgo(3), facts);
+    String aCase = v.refers("child-rapid-review", "tvp", BrowserUser.weekdaysAgo(3), facts);
     String aStep = page.locator(".app-tasks a[href*='/steps/']").first().getAttribute("href");
     page.navigate(aStep.replaceAll("/steps/.*", "/steps/publication/plan-day"));
-    assertNoBarriers(page);
+    assertAccessible(page);
     v.press("Record");
     assertTrue(page.title().startsWith("Error: "), page.title());
-    v.says("Enter the day");
-    assertNoBarriers(page);
+    v.assertShows("Enter the day");
+    assertAccessible(page);
     screenshot(page, "plan-day");
     v.date("on", LocalDate.now(ZoneId.of("Europe/London")).plusMonths(8));
     v.press("Record");
-    v.says("It has been recorded");
+    v.assertShows("It has been recorded");
     page.navigate(aCase + "/steps");
-    v.says("Change the day of: Report published");
+    v.assertShows("Change the day of: Report published");
     screenshot(page, "case-day-planned");
     page.navigate(aCase + "/history");
-    v.says("Day set for: Report published");
+    v.assertShows("Day set for: Report published");
   }
 
   @Test
   void another_review_is_opened_in_a_case_and_what_is_known_is_not_asked_again() {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
-    v.becomes("Grace Adeyemi");
+    BrowserUser v = new BrowserUser(page, "mk-together");
+    v.signInAs("Grace Adeyemi");
     Map<String, String> facts =
         Map.of(
             "subject", "both",
@@ -181,29 +183,29 @@ class CorrectionsIT extends BrowserTest {
             "died", "no",
             "seriously-harmed", "yes",
             "place", "our-area");
-    String aCase = v.refers("child-rapid-review", "tvp", Visitor.weekdaysAgo(3), facts);
+    String aCase = v.refers("child-rapid-review", "tvp", BrowserUser.weekdaysAgo(3), facts);
     page.locator("a:has-text('Open another review in this case')").click();
-    v.says("This case has one");
-    assertNoBarriers(page);
+    v.assertShows("This case has one");
+    assertAccessible(page);
     screenshot(page, "open-review-types");
     page.locator(".app-rows a[href$='/adult-rapid-review']").click();
-    v.says("What is known already");
-    v.says("Family Alder");
+    v.assertShows("What is known already");
+    v.assertShows("Family Alder");
     assertEquals(0, page.locator("[name='fact-subject-name'], [name='fact-abuse']").count());
     v.press("Continue");
     assertTrue(page.title().startsWith("Error: "), page.title());
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "open-review-form");
     page.locator("#agency").selectOption("cnwl");
     v.answer("fact-care-needs", "yes");
     v.answersTheRest();
     v.press("Continue");
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "open-review-check");
     v.press("Open the review");
-    v.says("The review has begun in this case");
+    v.assertShows("The review has begun in this case");
     assertEquals(2, page.locator("li[id^='review-']").count());
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "case-two-reviews");
     assertEquals(aCase, page.url().replaceAll("\\?.*", ""));
   }

@@ -34,12 +34,12 @@ class FilesIT extends BrowserTest {
     return new FilePayload(name, "application/octet-stream", content);
   }
 
-  private static String referred(Visitor v) {
-    v.becomes("Grace Adeyemi");
-    return v.refers("adult-rapid-review", "cnwl", Visitor.weekdaysAgo(6), FACTS);
+  private static String referred(BrowserUser v) {
+    v.signInAs("Grace Adeyemi");
+    return v.refers("adult-rapid-review", "cnwl", BrowserUser.weekdaysAgo(6), FACTS);
   }
 
-  private static void sends(Visitor v, FilePayload... files) {
+  private static void sends(BrowserUser v, FilePayload... files) {
     v.page().locator("#files").setInputFiles(files);
     v.press("Attach");
   }
@@ -47,35 +47,35 @@ class FilesIT extends BrowserTest {
   @Test
   void are_attached_several_at_once_and_come_back_under_their_names() throws IOException {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
+    BrowserUser v = new BrowserUser(page, "mk-together");
     String aCase = referred(v);
     page.navigate(aCase + "/files");
-    assertNoBarriers(page);
+    assertAccessible(page);
     sends(
         v,
         file("تقرير المدرسة.pdf", PDF),
         file("Zoë.txt", "A note.".getBytes(StandardCharsets.UTF_8)));
-    v.says("What you sent has been attached");
-    v.says("Zoë.txt");
-    assertNoBarriers(page);
+    v.assertShows("What you sent has been attached");
+    v.assertShows("Zoë.txt");
+    assertAccessible(page);
     screenshot(page, "files");
     Download download =
         page.waitForDownload(() -> page.getByText("تقرير المدرسة.pdf").first().click());
     assertEquals("تقرير المدرسة.pdf", download.suggestedFilename());
     assertArrayEquals(PDF, Files.readAllBytes(download.path()));
-    isPacked(page, v, aCase);
-    v.becomes("Priya Nair");
-    v.findsNothing(aCase + "/files");
+    assertPacked(page, v, aCase);
+    v.signInAs("Priya Nair");
+    v.assertNotFound(aCase + "/files");
   }
 
   /** Makes a pack of the case with its referral and its files, none of which can be printed. */
-  private void isPacked(Page page, Visitor v, String aCase) throws IOException {
+  private void assertPacked(Page page, BrowserUser v, String aCase) throws IOException {
     page.navigate(aCase + "/papers");
     page.getByText("Pack for reading").first().click();
     v.press("Make the pack");
     page.getByText("Download as a PDF").waitFor();
-    v.says("It is damaged");
-    assertNoBarriers(page);
+    v.assertShows("It is damaged");
+    assertAccessible(page);
     screenshot(page, "pack");
     Download pack = page.waitForDownload(() -> page.getByText("Download as a PDF").click());
     assertEquals(
@@ -85,7 +85,7 @@ class FilesIT extends BrowserTest {
   @Test
   void that_are_sent_after_signing_out_are_named_so_that_they_are_chosen_again() {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
+    BrowserUser v = new BrowserUser(page, "mk-together");
     String aCase = referred(v);
     page.navigate(aCase + "/files");
     page.locator("#to").selectOption(new SelectOption().setIndex(1));
@@ -95,34 +95,34 @@ class FilesIT extends BrowserTest {
     other.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Sign out")).click();
     other.getByText("You have signed out").first().waitFor();
     sends(v, file("Zoë’s notes.pdf", PDF));
-    v.says("Your files did not arrive");
-    assertNoBarriers(page);
-    v.becomes("Grace Adeyemi");
-    v.says("Zoë’s notes.pdf");
+    v.assertShows("Your files did not arrive");
+    assertAccessible(page);
+    v.signInAs("Grace Adeyemi");
+    v.assertShows("Zoë’s notes.pdf");
     screenshot(page, "files-to-choose-again");
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Continue")).click();
-    v.says("Choose them again");
+    v.assertShows("Choose them again");
     assertEquals(to, page.locator("#to").inputValue());
-    assertNoBarriers(page);
+    assertAccessible(page);
     sends(v, file("Zoë’s notes.pdf", PDF));
-    v.says("What you sent has been attached");
+    v.assertShows("What you sent has been attached");
   }
 
   @Test
-  void are_attached_without_scripts_and_those_that_are_not_taken_are_named() {
+  void are_attached_without_scripts_and_rejected_ones_are_named() {
     Page page = pageWithoutJavaScript();
-    Visitor v = new Visitor(page, "mk-together");
+    BrowserUser v = new BrowserUser(page, "mk-together");
     String aCase = referred(v);
     page.navigate(aCase + "/files");
     sends(v, file("Good.pdf", PDF), file("Empty.pdf", new byte[0]));
-    v.says("“Empty.pdf” is empty.");
-    v.says("These were attached:");
-    v.says("Good.pdf");
+    v.assertShows("“Empty.pdf” is empty.");
+    v.assertShows("These were attached:");
+    v.assertShows("Good.pdf");
     page.getByText("Attach a new version").first().click();
     sends(v, file("Better.pdf", PDF));
-    v.says("What you sent has been attached");
-    v.says("Earlier versions");
+    v.assertShows("What you sent has been attached");
+    v.assertShows("Earlier versions");
     page.navigate(aCase + "/history");
-    v.says("New version of a file");
+    v.assertShows("New version of a file");
   }
 }

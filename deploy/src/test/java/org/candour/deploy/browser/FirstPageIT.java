@@ -11,19 +11,19 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The first page")
 class FirstPageIT extends BrowserTest {
   @Test
-  void is_there_and_has_no_barriers() {
+  void loads_and_has_no_accessibility_violations() {
     Page page = page();
     assertEquals(200, page.navigate("/sign-in").status());
     screenshot(page, "sign-in");
-    assertNoBarriers(page);
+    assertAccessible(page);
   }
 
   @Test
-  void an_address_that_is_no_page_says_so_plainly() {
+  void an_unknown_url_shows_a_plain_not_found_page() {
     Page page = page();
     Response answer = page.navigate("/no/such/page");
     assertEquals(404, answer.status());
     assertFalse(answer.text().contains("Payara"));
-    assertNoBarriers(page);
+    assertAccessible(page);
   }
 }

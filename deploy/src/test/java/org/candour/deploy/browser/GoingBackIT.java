@@ -7,7 +7,7 @@ import com.microsoft.playwright.Page;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -18,53 +18,53 @@ class GoingBackIT extends BrowserTest {
   @Test
   void finds_it_again_without_scripts_while_nothing_was_done() {
     Page page = pageWithoutJavaScript();
-    Visitor v = new Visitor(page, "stockport");
-    v.becomes("Fiona Grant");
+    BrowserUser v = new BrowserUser(page, "stockport");
+    v.signInAs("Fiona Grant");
     v.open("/cases");
     page.locator("#text").fill("Nobody of that name");
     page.locator("main button:has-text('Find')").click();
-    v.says("No case that is open to you matches");
+    v.assertShows("No case that is open to you matches");
     assertFalse(page.url().contains("Nobody"), page.url());
     page.locator("main a:has-text('Show all cases')").click();
     page.goBack();
-    v.says("No case that is open to you matches “Nobody of that name”");
+    v.assertShows("No case that is open to you matches “Nobody of that name”");
 
     v.open("/calendar/close");
     v.date("from", monday());
     v.answer("name", "Staff training");
     v.press("See which dates move");
-    v.says("Nothing has been closed yet.");
+    v.assertShows("Nothing has been closed yet.");
     page.locator("nav a:has-text('Closed days')").click();
     page.goBack();
-    v.says("Nothing has been closed yet.");
+    v.assertShows("Nothing has been closed yet.");
     v.press("Change it");
     assertEquals("Staff training", page.locator("#name").inputValue());
     v.press("See which dates move");
     v.press("Close ");
-    v.says("Closed from today on");
+    v.assertShows("Closed from today on");
     page.goBack();
-    v.says("You see which dates move before any of them does.");
+    v.assertShows("You see which dates move before any of them does.");
     assertEquals("", page.locator("#name").inputValue(), "it was done");
   }
 
   @Test
   void finds_what_they_had_written_where_it_was_refused() {
     Page page = page();
-    Visitor v = new Visitor(page, "stockport");
-    v.becomes("Fiona Grant");
+    BrowserUser v = new BrowserUser(page, "stockport");
+    v.signInAs("Fiona Grant");
     v.open("/meetings/call");
     page.locator("[name='starts-day']").fill("14");
     v.press("Set the meeting");
-    v.says("There is a problem");
+    v.assertShows("There is a problem");
     page.locator("nav[aria-label='Breadcrumb'] a:has-text('Meetings')").click();
     page.goBack();
-    v.says("This is what you had written.");
+    v.assertShows("This is what you had written.");
     assertEquals("14", page.locator("[name='starts-day']").inputValue());
   }
 
   /** Returns a Monday that no other test on the shared service closes. */
   private static LocalDate monday() {
-    return LocalDate.now(Civil.LONDON)
+    return LocalDate.now(LondonTime.LONDON)
         .plusDays(500)
         .with(TemporalAdjusters.next(DayOfWeek.MONDAY))
         .plusDays(1);

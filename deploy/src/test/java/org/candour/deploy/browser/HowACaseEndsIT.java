@@ -15,7 +15,7 @@ class HowACaseEndsIT extends BrowserTest {
   private static final Map<String, String> FACTS =
       Map.of(
           "child-name", "Child Alder",
-          "council-aware", Visitor.weekdaysAgo(4).toString(),
+          "council-aware", BrowserUser.weekdaysAgo(4).toString(),
           "abuse", "suspected",
           "died", "no",
           "seriously-harmed", "yes",
@@ -25,10 +25,10 @@ class HowACaseEndsIT extends BrowserTest {
    * Refers a case for the named child. Names must differ, because an identical referral leads to
    * the existing case.
    */
-  private static String referred(Visitor v, String child) {
+  private static String referred(BrowserUser v, String child) {
     Map<String, String> facts = new LinkedHashMap<>(FACTS);
     facts.put("child-name", child);
-    return v.refers("child-rapid-review", "dudley-council", Visitor.weekdaysAgo(3), facts);
+    return v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(3), facts);
   }
 
   private static String reference(String aCase) {
@@ -36,33 +36,33 @@ class HowACaseEndsIT extends BrowserTest {
   }
 
   @Test
-  void is_closed_after_a_look_over_it_leads_to_the_other_and_can_be_taken_back() {
+  void is_closed_after_a_preview_links_to_the_other_case_and_can_be_reopened() {
     Page page = page();
-    Visitor v = new Visitor(page, "dudley");
-    v.becomes("Angela Dunn");
+    BrowserUser v = new BrowserUser(page, "dudley");
+    v.signInAs("Angela Dunn");
     String goesOn = referred(v, "Child Rowan");
     String twice = referred(v, "Child Rowan or Rowen");
     page.navigate(twice);
     page.locator("a:has-text('opened by mistake')").click();
     v.press("Continue");
-    v.says("Say how the case came to be opened by mistake");
+    v.assertShows("Say how the case came to be opened by mistake");
     page.locator("#instead").fill("case " + reference(goesOn).toLowerCase(Locale.UK));
     page.locator("#reason").fill("The referral was sent twice.");
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "mistake-form");
     v.press("Continue");
-    v.says("Close this case?");
-    assertNoBarriers(page);
+    v.assertShows("Close this case?");
+    assertAccessible(page);
     screenshot(page, "mistake-check");
     v.press("Close the case");
-    v.says("This case was opened by mistake");
-    v.says("is owed nothing");
-    assertNoBarriers(page);
+    v.assertShows("This case was opened by mistake");
+    v.assertShows("is owed nothing");
+    assertAccessible(page);
     screenshot(page, "mistake-closed");
     page.locator(".app-inset--attention a:has-text('" + reference(goesOn) + "')").click();
     assertTrue(page.url().endsWith(reference(goesOn)), page.url());
     v.open("/cases?text=" + reference(twice));
-    v.says("Opened by mistake");
+    v.assertShows("Opened by mistake");
     screenshot(page, "mistake-listed");
     page.navigate(twice);
     page.locator("a:has-text('take this back')").click();
@@ -74,15 +74,15 @@ class HowACaseEndsIT extends BrowserTest {
   @Test
   void is_closed_by_the_business_unit_alone() {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
-    v.becomes("Grace Adeyemi");
+    BrowserUser v = new BrowserUser(page, "mk-together");
+    v.signInAs("Grace Adeyemi");
     v.open("/cases");
     String aCase = page.locator("tbody th a").first().getAttribute("href");
     page.navigate(aCase);
     assertEquals(1, page.locator("a:has-text('opened by mistake')").count());
-    v.becomes("Imran Qureshi");
+    v.signInAs("Imran Qureshi");
     page.navigate(aCase);
     assertEquals(0, page.locator("a:has-text('opened by mistake')").count());
-    v.findsNothing(aCase + "/set-aside");
+    v.assertNotFound(aCase + "/set-aside");
   }
 }

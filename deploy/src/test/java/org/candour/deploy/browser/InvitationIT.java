@@ -49,14 +49,14 @@ class InvitationIT extends BrowserTest {
   private static String link(String address, int number) throws Exception {
     long end = System.currentTimeMillis() + PATIENCE;
     while (System.currentTimeMillis() < end) {
-      List<MimeMessage> theirs = new ArrayList<>();
+      List<MimeMessage> received = new ArrayList<>();
       for (MimeMessage mail : mails.getReceivedMessages()) {
         if (GreenMailUtil.getAddressList(mail.getAllRecipients()).equals(address)) {
-          theirs.add(mail);
+          received.add(mail);
         }
       }
-      if (theirs.size() >= number) {
-        return link(theirs.get(number - 1));
+      if (received.size() >= number) {
+        return link(received.get(number - 1));
       }
       mails.waitForIncomingEmail(1000, mails.getReceivedMessages().length + 1);
     }
@@ -79,57 +79,57 @@ class InvitationIT extends BrowserTest {
 
   @Test
   void is_invited_by_mail_signs_in_by_the_link_and_works() throws Exception {
-    Page graces = pageOf(service.address());
-    Visitor grace = new Visitor(graces, "mk-together");
-    grace.becomes("Grace Adeyemi");
+    Page graces = pageOf(service.baseUrl());
+    BrowserUser grace = new BrowserUser(graces, "mk-together");
+    grace.signInAs("Grace Adeyemi");
     grace.open("/people/invite");
-    assertNoBarriers(graces);
+    assertAccessible(graces);
     screenshot(graces, "invite");
     grace.answer("address", "jo.hartley@example.org");
     grace.answer("name", "Jo Hartley");
     grace.answer("what", "Detective Inspector, Thames Valley Police");
     grace.press("Continue");
-    grace.says("Check the invitation");
-    assertNoBarriers(graces);
+    grace.assertShows("Check the invitation");
+    assertAccessible(graces);
     grace.press("Invite them");
-    grace.says("The invitation is on its way");
-    grace.says("Jo Hartley");
-    grace.says("not yet accepted");
-    assertNoBarriers(graces);
+    grace.assertShows("The invitation is on its way");
+    grace.assertShows("Jo Hartley");
+    grace.assertShows("not yet accepted");
+    assertAccessible(graces);
     screenshot(graces, "invited");
     String first = link("jo.hartley@example.org", 1);
     graces.locator("button:has-text('Send again to Jo Hartley')").click();
     String link = link("jo.hartley@example.org", 2);
 
-    Page jos = pageOf(service.address());
-    Visitor jo = new Visitor(jos, "mk-together");
+    Page jos = pageOf(service.baseUrl());
+    BrowserUser jo = new BrowserUser(jos, "mk-together");
     assertEquals(410, jos.navigate(first).status());
-    jo.says("There is a newer link");
+    jo.assertShows("There is a newer link");
     jos.navigate(link);
-    jo.says("This link is for Jo Hartley.");
-    assertNoBarriers(jos);
+    jo.assertShows("This link is for Jo Hartley.");
+    assertAccessible(jos);
     screenshot(jos, "join");
     signsIn(jos, "Jo Hartley");
     jo.press("I am Jo Hartley");
-    jo.says("You have come in");
-    jo.says("Detective Inspector, Thames Valley Police");
-    assertNoBarriers(jos);
+    jo.assertShows("You have come in");
+    jo.assertShows("Detective Inspector, Thames Valley Police");
+    assertAccessible(jos);
     screenshot(jos, "joined");
     jo.open("/work");
     jos.navigate(link);
     assertTrue(jos.url().endsWith("/p/mk-together/work"), jos.url());
 
-    Page another = pageOf(service.address());
+    Page another = pageOf(service.baseUrl());
     another.navigate(link);
     signsIn(another, "Fiona Grant");
-    new Visitor(another, "").says("it works once");
+    new BrowserUser(another, "").assertShows("it works once");
     assertEquals(404, another.navigate("/p/mk-together/work").status());
     grace.open("/people");
-    grace.says("Somebody else tried the link of Jo Hartley");
-    assertNoBarriers(graces);
+    grace.assertShows("Somebody else tried the link of Jo Hartley");
+    assertAccessible(graces);
     screenshot(graces, "tried");
     grace.open("/refusals");
-    grace.says("Come in by an invitation");
+    grace.assertShows("Come in by an invitation");
     Locator row = graces.locator("tr:has-text('Come in by an invitation')");
     assertTrue(row.first().innerText().contains("Somebody who holds nothing here"));
   }

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Lists, letters and private notes, on the pages")
 class ListsIT extends BrowserTest {
 
-  private static String refers(Visitor v, String name) {
+  private static String refers(BrowserUser v, String name) {
     return v.refers(
         "adult-rapid-review",
         "cnwl",
-        Visitor.weekdaysAgo(6),
+        BrowserUser.weekdaysAgo(6),
         Map.of(
             "subject", "adult",
             "subject-name", name,
@@ -40,7 +40,7 @@ class ListsIT extends BrowserTest {
   }
 
   /** Downloads the page's spreadsheet and reads it with an independent library. */
-  private static List<List<String>> taken(Page page, int sheet) throws IOException {
+  private static List<List<String>> download(Page page, int sheet) throws IOException {
     Download download =
         page.waitForDownload(() -> page.getByText("Download as a spreadsheet").first().click());
     assertTrue(download.suggestedFilename().endsWith(".xlsx"), download.suggestedFilename());
@@ -63,27 +63,27 @@ class ListsIT extends BrowserTest {
   }
 
   @Test
-  void each_list_is_had_as_a_spreadsheet_with_the_filter_that_is_set() throws IOException {
+  void each_list_downloads_as_a_spreadsheet_with_the_current_filter() throws IOException {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
-    v.becomes("Grace Adeyemi");
+    BrowserUser v = new BrowserUser(page, "mk-together");
+    v.signInAs("Grace Adeyemi");
     String aCase = refers(v, "Quentin Larch");
     String reference = aCase.substring(aCase.lastIndexOf('/') + 1);
 
     v.open("/cases");
-    assertNoBarriers(page);
-    List<List<String>> cases = taken(page, 0);
+    assertAccessible(page);
+    List<List<String>> cases = download(page, 0);
     assertEquals("Initials", cases.get(0).get(1));
     assertEquals("QL", of(reference, cases).get(1));
     page.locator("main #text").fill("quentin larch");
     page.locator("main .app-search__row button").click();
     page.getByText("Show all cases").waitFor();
-    assertEquals(2, taken(page, 0).size());
+    assertEquals(2, download(page, 0).size());
     assertFalse(page.content().contains("spreadsheets/cases?text=quentin"));
 
     v.open("/work?whose=all&due=all");
-    assertNoBarriers(page);
-    assertTrue(taken(page, 0).stream().anyMatch(row -> row.contains(reference)));
+    assertAccessible(page);
+    assertTrue(download(page, 0).stream().anyMatch(row -> row.contains(reference)));
 
     page.navigate(aCase + "/actions/add");
     page.locator("#what-1").fill("=1+1 is no sum.");
@@ -91,23 +91,23 @@ class ListsIT extends BrowserTest {
     v.date("by-1", today().plusDays(30));
     v.press("Save");
     v.open("/actions?which=open&text=no+sum");
-    assertEquals("=1+1 is no sum.", of(reference, taken(page, 0)).get(4));
+    assertEquals("=1+1 is no sum.", of(reference, download(page, 0)).get(4));
 
     v.open("/scrutiny");
-    assertNoBarriers(page);
-    assertTrue(taken(page, 0).size() > 5);
-    assertTrue(taken(page, 1).stream().anyMatch(row -> row.contains(reference)));
+    assertAccessible(page);
+    assertTrue(download(page, 0).size() > 5);
+    assertTrue(download(page, 1).stream().anyMatch(row -> row.contains(reference)));
   }
 
   @Test
-  void a_letter_is_had_as_a_word_document_filled_in_from_the_case() throws IOException {
+  void a_letter_downloads_as_a_word_document_filled_in_from_the_case() throws IOException {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
-    v.becomes("Grace Adeyemi");
+    BrowserUser v = new BrowserUser(page, "mk-together");
+    v.signInAs("Grace Adeyemi");
     String aCase = refers(v, "Ottilie Yew");
     page.navigate(aCase);
     page.getByText("Letters to finish in Word").click();
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "letters");
     Download download =
         page.waitForDownload(() -> page.getByText("To whoever referred it").first().click());
@@ -123,29 +123,29 @@ class ListsIT extends BrowserTest {
   }
 
   @Test
-  void a_task_of_ones_own_stands_on_the_list_of_work_and_is_seen_by_nobody_else() {
+  void a_private_task_appears_only_on_its_authors_work_list() {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
-    v.becomes("Grace Adeyemi");
+    BrowserUser v = new BrowserUser(page, "mk-together");
+    v.signInAs("Grace Adeyemi");
     String aCase = refers(v, "Wilma Rowan");
     page.navigate(aCase);
     page.getByText("Your notes and tasks").click();
     page.locator("#text").fill("Ring the ward about the lead.");
     v.date("by", today().plusDays(2));
-    assertNoBarriers(page);
+    assertAccessible(page);
     v.press("Keep it");
-    v.says("Nobody else sees it");
-    assertNoBarriers(page);
+    v.assertShows("Nobody else sees it");
+    assertAccessible(page);
     screenshot(page, "own-notes");
     v.open("/work");
-    v.says("Ring the ward about the lead.");
-    assertNoBarriers(page);
+    v.assertShows("Ring the ward about the lead.");
+    assertAccessible(page);
 
-    v.becomes("Imran Qureshi");
+    v.signInAs("Imran Qureshi");
     page.navigate(aCase + "/notes");
     assertFalse(page.content().contains("Ring the ward"));
 
-    v.becomes("Grace Adeyemi");
+    v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/notes");
     v.press("Done");
     v.open("/work");

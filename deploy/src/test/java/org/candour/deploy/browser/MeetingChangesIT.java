@@ -15,24 +15,24 @@ import org.junit.jupiter.api.Test;
 class MeetingChangesIT extends BrowserTest {
   private final LocalDate today = LocalDate.now(ZoneId.of("Europe/London"));
 
-  private static String referred(Visitor v) {
+  private static String referred(BrowserUser v) {
     String aCase =
         v.refers(
             "child-rapid-review",
             "dudley-council",
-            Visitor.weekdaysAgo(10),
+            BrowserUser.weekdaysAgo(10),
             Map.of(
                 "child-name", "Child Hazel",
-                "council-aware", Visitor.weekdaysAgo(11).toString(),
+                "council-aware", BrowserUser.weekdaysAgo(11).toString(),
                 "abuse", "suspected",
                 "died", "no",
                 "seriously-harmed", "yes",
                 "looked-after", "no"));
-    v.does(aCase, "scoping-sent", Visitor.weekdaysAgo(9));
+    v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     return aCase;
   }
 
-  private static void starts(Visitor v, LocalDate day, String time, String button) {
+  private static void starts(BrowserUser v, LocalDate day, String time, String button) {
     v.date("starts", day);
     v.page().locator("[name='starts-time']").fill(time);
     v.press(button);
@@ -44,8 +44,8 @@ class MeetingChangesIT extends BrowserTest {
   @Test
   void it_is_set_moved_and_called_off_with_its_case() {
     Page page = page();
-    Visitor v = new Visitor(page, "dudley");
-    v.becomes("Angela Dunn");
+    BrowserUser v = new BrowserUser(page, "dudley");
+    v.signInAs("Angela Dunn");
     String aCase = referred(v);
     v.choose(aCase, "rapid-review", "plan-meeting");
     if (page.locator("input[name='meeting'][value='new'][type=radio]").count() > 0) {
@@ -53,48 +53,48 @@ class MeetingChangesIT extends BrowserTest {
     }
     v.date("starts", today.with(TemporalAdjusters.next(DayOfWeek.SATURDAY)));
     v.press("Put it on the agenda");
-    v.says("is not a working day: Saturday");
-    assertNoBarriers(page);
+    v.assertShows("is not a working day: Saturday");
+    assertAccessible(page);
     screenshot(page, "meeting-on-a-saturday");
 
     starts(v, today.plusDays(1), "10:00", "Put it on the agenda");
-    v.says("The case is on the agenda");
-    v.says("A decision can be recorded once the meeting has begun");
-    v.says("Who is there can be recorded on the day of the meeting");
-    assertNoBarriers(page);
+    v.assertShows("The case is on the agenda");
+    v.assertShows("A decision can be recorded once the meeting has begun");
+    v.assertShows("Who is there can be recorded on the day of the meeting");
+    assertAccessible(page);
     screenshot(page, "meeting-ahead");
     String meeting = page.url().replaceAll("\\?.*", "");
 
     page.navigate(meeting + "/move");
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "meeting-move");
     starts(v, today, "0:01", "Move the meeting");
-    v.says("It has been recorded");
+    v.assertShows("It has been recorded");
     page.getByText("report what happened").first().click();
     v.press("Continue");
-    v.says("Choose what is decided");
+    v.assertShows("Choose what is decided");
     screenshot(page, "decision-without-an-option");
 
     page.navigate(meeting + "/call-off");
     v.press("Call the meeting off");
-    v.says("Say why the meeting is not held");
-    assertNoBarriers(page);
+    v.assertShows("Say why the meeting is not held");
+    assertAccessible(page);
     v.answer("reason", "Nobody can come.");
     screenshot(page, "meeting-call-off");
     v.press("Call the meeting off");
-    v.says("This meeting was called off");
-    v.says("Nobody can come.");
-    assertNoBarriers(page);
+    v.assertShows("This meeting was called off");
+    v.assertShows("Nobody can come.");
+    assertAccessible(page);
     screenshot(page, "meeting-called-off");
     v.open("/meetings");
     assertFalse(page.content().contains(meeting.replaceAll(".*/", "")));
   }
 
   @Test
-  void what_a_scrutineer_challenges_stands_where_the_panel_decides() {
+  void a_scrutineers_challenge_is_shown_where_the_panel_decides() {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
-    v.becomes("Imran Qureshi");
+    BrowserUser v = new BrowserUser(page, "mk-together");
+    v.signInAs("Imran Qureshi");
     v.open("/meetings");
     page.locator("main a[href*='/meetings/lcrp/']").first().click();
     String meeting = page.url();
@@ -103,13 +103,13 @@ class MeetingChangesIT extends BrowserTest {
     v.answer("note", "challenge");
     v.answer("text", "Why was housing not asked?");
     v.press("Record the note");
-    v.says("The partnership has not answered it yet.");
-    v.becomes("Grace Adeyemi");
+    v.assertShows("The partnership has not answered it yet.");
+    v.signInAs("Grace Adeyemi");
     page.navigate(meeting);
-    v.says("Why was housing not asked?");
-    assertNoBarriers(page);
+    v.assertShows("Why was housing not asked?");
+    assertAccessible(page);
     screenshot(page, "meeting-challenged");
     page.getByText("Answer the challenge").first().click();
-    v.says("What does the partnership answer?");
+    v.assertShows("What does the partnership answer?");
   }
 }

@@ -19,23 +19,23 @@ import org.junit.jupiter.api.Test;
 class NewPartnershipIT extends BrowserTest {
   private static final Locator.CheckOptions FORCED = new Locator.CheckOptions().setForce(true);
 
-  private static Visitor operator(Page page) {
-    Visitor robin = new Visitor(page, "");
-    robin.becomes("Robin Ellis");
+  private static BrowserUser operator(Page page) {
+    BrowserUser robin = new BrowserUser(page, "");
+    robin.signInAs("Robin Ellis");
     return robin;
   }
 
-  private static String opened(Visitor robin, String name, AtomicInteger fields) {
+  private static String opened(BrowserUser robin, String name, AtomicInteger fields) {
     robin.page().navigate("/operator/partnerships/open");
     fill(robin.page(), "name", name, fields);
     fill(robin.page(), "person", "Jo Hartley", fields);
-    for (Map.Entry<String, String> one :
+    for (Map.Entry<String, String> field :
         Map.of("region", "england-and-wales", "template", "children", "agency", "council")
             .entrySet()) {
       Locator choice =
           robin
               .page()
-              .locator("input[name='" + one.getKey() + "'][value='" + one.getValue() + "']");
+              .locator("input[name='" + field.getKey() + "'][value='" + field.getValue() + "']");
       if (choice.count() > 0) { // a choice with only one option is not asked
         choice.check(FORCED);
         fields.incrementAndGet();
@@ -51,7 +51,7 @@ class NewPartnershipIT extends BrowserTest {
   }
 
   @Test
-  void is_at_work_at_once() {
+  void is_usable_immediately() {
     long begin = System.nanoTime();
     AtomicInteger pages = new AtomicInteger();
     AtomicInteger fields = new AtomicInteger();
@@ -61,20 +61,20 @@ class NewPartnershipIT extends BrowserTest {
       page.onFrameNavigated(frame -> pages.incrementAndGet());
     }
     String name = "Ashmere " + UUID.randomUUID().toString().substring(0, 8);
-    Visitor robin = operator(robins);
-    robin.says("You see nothing of their cases or their people");
-    assertNoBarriers(robins);
+    BrowserUser robin = operator(robins);
+    robin.assertShows("You see nothing of their cases or their people");
+    assertAccessible(robins);
     String link = opened(robin, name, fields);
-    assertNoBarriers(robins);
+    assertAccessible(robins);
     screenshot(robins, "new-partnership-link");
 
     jos.navigate(link);
     jos.locator("main a:has-text('Sign in')").click();
     jos.locator("button:has-text('Jo Hartley')").click();
-    Visitor jo = new Visitor(jos, "");
+    BrowserUser jo = new BrowserUser(jos, "");
     jo.press("I am Jo Hartley");
-    jo.says("What your policy leaves to you");
-    assertNoBarriers(jos);
+    jo.assertShows("What your policy leaves to you");
+    assertAccessible(jos);
     screenshot(jos, "new-partnership-tasks");
 
     jos.locator("main a:has-text('Refer your first case')").click();
@@ -87,7 +87,7 @@ class NewPartnershipIT extends BrowserTest {
             });
     jo.press("Continue");
     jo.press("Send the referral");
-    jo.says("the review has begun");
+    jo.assertShows("the review has begun");
     System.out.println(
         String.format(
             Locale.UK,
@@ -105,38 +105,38 @@ class NewPartnershipIT extends BrowserTest {
   }
 
   @Test
-  void leaves_a_list_to_its_first_person_until_they_have_gone_through_it() {
+  void shows_its_first_user_a_setup_list_until_it_is_completed() {
     String name = "Listborough " + UUID.randomUUID().toString().substring(0, 8);
     Page jos = pageWithoutJavaScript();
-    Visitor jo = new Visitor(jos, "");
+    BrowserUser jo = new BrowserUser(jos, "");
     String link = opened(operator(page()), name, new AtomicInteger());
-    jo.becomes("Jo Hartley");
+    jo.signInAs("Jo Hartley");
     jos.navigate(link);
     jo.press("I am Jo Hartley");
     Locator questions = jos.locator("main .app-rows__row");
     int open = questions.count();
     assertTrue(open > 4, () -> open + " questions");
     questions.first().locator("button:has-text('Leave it not set')").click();
-    jo.says("It stays as it is");
+    jo.assertShows("It stays as it is");
     assertEquals(open - 1, questions.count());
     jos.navigate(jos.url().replaceAll("/policy/.*", "/work"));
-    jo.says("Your policy leaves " + (open - 1) + " things to you");
+    jo.assertShows("Your policy leaves " + (open - 1) + " things to you");
   }
 
   @Test
   void is_closed_and_opened_again_by_the_operator() {
     String name = "Closeford " + UUID.randomUUID().toString().substring(0, 8);
-    Visitor robin = operator(page());
+    BrowserUser robin = operator(page());
     String link = opened(robin, name, new AtomicInteger());
     Page jos = page();
-    Visitor jo = new Visitor(jos, "");
-    jo.becomes("Jo Hartley");
+    BrowserUser jo = new BrowserUser(jos, "");
+    jo.signInAs("Jo Hartley");
     jos.navigate(link);
     jo.press("I am Jo Hartley");
     for (String button : new String[] {"Close the partnership", "Open it again"}) {
       robin.page().navigate("/operator/partnerships");
       robin.page().locator("tr:has-text('" + name + "') a").click();
-      assertNoBarriers(robin.page());
+      assertAccessible(robin.page());
       robin.press(button);
       jos.reload();
       assertEquals(
@@ -149,33 +149,33 @@ class NewPartnershipIT extends BrowserTest {
   @Test
   void tries_its_policy_in_a_sandbox_with_a_clock_of_its_own() {
     Page page = page();
-    Visitor v = new Visitor(page, "kent");
-    v.becomes("Diane Whitlock");
+    BrowserUser v = new BrowserUser(page, "kent");
+    v.signInAs("Diane Whitlock");
     v.open("/sandbox");
-    assertNoBarriers(page);
+    assertAccessible(page);
     v.press(
         page.locator("main a:has-text('Go to the sandbox')").count() > 0
             ? "Begin again with a new one"
             : "Open a sandbox");
-    v.says("Who do you want to be?");
-    assertNoBarriers(page);
+    v.assertShows("Who do you want to be?");
+    assertAccessible(page);
     v.press("Partnership Team Manager");
     String day = page.locator(".app-sandbox").innerText();
     assertTrue(day.contains("You are Partnership Team Manager"), day);
-    assertNoBarriers(page);
+    assertAccessible(page);
     page.locator(".app-sandbox a").click();
     v.press("A week");
     assertTrue(!page.locator(".app-sandbox").innerText().equals(day), day);
     screenshot(page, "sandbox");
     Page other = page();
-    new Visitor(other, "").becomes("Grace Adeyemi");
+    new BrowserUser(other, "").signInAs("Grace Adeyemi");
     assertEquals(404, other.navigate(page.url()).status());
   }
 
   @Test
-  void is_opened_by_nobody_but_an_operator() {
+  void is_opened_only_by_an_operator() {
     Page page = page();
-    new Visitor(page, "").becomes("Grace Adeyemi");
+    new BrowserUser(page, "").signInAs("Grace Adeyemi");
     assertEquals(404, page.navigate("/operator/partnerships").status());
     assertEquals(404, page.navigate("/operator/partnerships/open").status());
   }

@@ -16,16 +16,17 @@ import org.junit.jupiter.api.Test;
 class OneScreenIT extends BrowserTest {
   private static final int SCREEN = 800;
 
-  private static int height(Page page, String address) {
-    page.navigate(address);
+  private static int height(Page page, String url) {
+    page.navigate(url);
     return ((Number) page.evaluate("document.documentElement.scrollHeight")).intValue();
   }
 
   @Test
-  void takes_at_most_two_screens_on_a_desk_five_on_a_phone_and_four_sheets() throws IOException {
+  void takes_at_most_two_desktop_screens_five_phone_screens_and_four_printed_pages()
+      throws IOException {
     Page desk = page();
-    Visitor v = new Visitor(desk, "mk-together");
-    v.becomes("Grace Adeyemi");
+    BrowserUser v = new BrowserUser(desk, "mk-together");
+    v.signInAs("Grace Adeyemi");
     v.open("/cases");
     List<String> cases =
         desk.locator("tbody th a[href*='/cases/']:not([href*='#'])").all().stream()
@@ -33,10 +34,10 @@ class OneScreenIT extends BrowserTest {
             .toList();
     String longest = cases.get(0);
     int most = 0;
-    for (String one : cases) {
-      int its = height(desk, one);
-      longest = its > most ? one : longest;
-      most = Math.max(most, its);
+    for (String caseUrl : cases) {
+      int pageHeight = height(desk, caseUrl);
+      longest = pageHeight > most ? caseUrl : longest;
+      most = Math.max(most, pageHeight);
     }
     assertTrue(most <= 2 * SCREEN, longest + " takes " + most + " pixels");
     desk.navigate(longest);
@@ -46,7 +47,7 @@ class OneScreenIT extends BrowserTest {
       assertTrue(printed.getNumberOfPages() <= 4, longest + ": " + printed.getNumberOfPages());
     }
     Page phone = narrowPage();
-    new Visitor(phone, "mk-together").becomes("Grace Adeyemi");
+    new BrowserUser(phone, "mk-together").signInAs("Grace Adeyemi");
     int narrow = height(phone, longest);
     screenshot(phone, "longest-case-narrow");
     assertTrue(narrow <= 5 * SCREEN, longest + " takes " + narrow + " pixels on a phone");

@@ -76,13 +76,13 @@ class PagesIT extends BrowserTest {
   }
 
   @Test
-  void ask_to_sign_in_first_and_then_go_on() {
+  void ask_to_sign_in_first_and_then_redirect() {
     Page page = page();
     enter(page, 0);
     String cases = page.url().replace("/work", "/cases");
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Sign out")).click();
     page.waitForURL("**/signed-out");
-    assertNoBarriers(page);
+    assertAccessible(page);
     page.navigate(cases);
     assertTrue(page.url().contains("/sign-in?to="), page.url());
     page.locator(DOORS).first().locator("button").first().click();
@@ -90,11 +90,11 @@ class PagesIT extends BrowserTest {
   }
 
   @Test
-  void show_somebody_where_they_are_signed_in_and_end_it_elsewhere() {
+  void list_a_users_sessions_and_end_one_on_another_device() {
     Page left = page();
-    last(left);
+    signInAsLastUser(left);
     Page here = pageWithoutJavaScript();
-    last(here);
+    signInAsLastUser(here);
     here.locator("footer a:has-text('Where you are signed in')").click();
     assertTrue(here.locator("tbody tr").count() >= 2, here.url());
     screenshot(here, "sessions");
@@ -105,13 +105,13 @@ class PagesIT extends BrowserTest {
     left.reload();
     assertTrue(left.url().contains("/sign-in"), left.url());
     Page looked = page();
-    last(looked);
+    signInAsLastUser(looked);
     looked.navigate("/sessions");
-    assertNoBarriers(looked);
+    assertAccessible(looked);
   }
 
   /** Signs in as a user whom no other test keeps signed in. */
-  private static void last(Page page) {
+  private static void signInAsLastUser(Page page) {
     page.navigate("/sign-in");
     page.locator(DOORS).nth(2).locator("button").last().click();
     page.waitForURL("**/work");
@@ -119,18 +119,18 @@ class PagesIT extends BrowserTest {
 
   @Test
   @Tag("long")
-  void have_no_barriers_in_any_partnership() {
+  void have_no_accessibility_violations_in_any_partnership() {
     Page page = page();
     page.navigate("/sign-in");
     int partnerships = page.locator(DOORS).count();
     Map<String, Integer> seen = new HashMap<>();
     for (int i = 0; i < partnerships; i++) {
-      Page its = page();
-      enter(its, i);
-      for (String path : pages(its)) {
-        assertEquals(200, its.navigate(path).status(), path);
-        if (i == 0 || EVERYWHERE || looks(path, seen)) {
-          assertNoBarriers(its);
+      Page partnershipPage = page();
+      enter(partnershipPage, i);
+      for (String path : pages(partnershipPage)) {
+        assertEquals(200, partnershipPage.navigate(path).status(), path);
+        if (i == 0 || EVERYWHERE || shouldCheck(path, seen)) {
+          assertAccessible(partnershipPage);
         }
       }
     }
@@ -140,7 +140,7 @@ class PagesIT extends BrowserTest {
    * Samples pages because the checker is slow. After the first partnership it checks one more page
    * of each kind, and none of the pages that are the same in every partnership.
    */
-  private static boolean looks(String path, Map<String, Integer> seen) {
+  private static boolean shouldCheck(String path, Map<String, Integer> seen) {
     String kind =
         path.replaceAll("/(cases|bodies|duties|refer|steps|meetings|reviews)/[^/]+", "/$1/x");
     return !path.matches(".*/(policy|people|ask-access|scrutiny|cases)")
@@ -193,49 +193,49 @@ class PagesIT extends BrowserTest {
   }
 
   @Test
-  void say_what_a_body_owes_outside_a_review_and_take_that_it_was_done() {
-    Visitor v = new Visitor(pageWithoutJavaScript(), "mk-together");
-    v.becomes("Imran Qureshi");
+  void show_the_recurring_duties_of_a_body_and_record_one_as_done() {
+    BrowserUser v = new BrowserUser(pageWithoutJavaScript(), "mk-together");
+    v.signInAs("Imran Qureshi");
     v.open("/meetings");
     v.page().locator("a[href$='/bodies/mktsp']").click();
     screenshot(v.page(), "body");
-    v.says("Programme of meetings");
-    v.says("Training and workforce");
+    v.assertShows("Programme of meetings");
+    v.assertShows("Training and workforce");
     v.page().locator("a[href$='/duties/scrutiny-exercise']").click();
     v.page().locator("#note").fill("Neglect was the theme.");
     screenshot(v.page(), "duty");
     v.press("Record");
-    v.says("It has been recorded");
+    v.assertShows("It has been recorded");
     assertTrue(v.page().url().contains("/bodies/mktsp"), v.page().url());
-    v.says("Neglect was the theme.");
+    v.assertShows("Neglect was the theme.");
     v.page().locator("a[href$='/back']").first().click();
     v.press("Take it back");
-    v.says("The entry has been taken back.");
+    v.assertShows("The entry has been taken back.");
     assertFalse(v.page().content().contains("Neglect was the theme."));
   }
 
   @Test
-  void say_who_has_opened_a_case_to_those_who_answer_for_it_and_to_no_other() {
+  void show_the_access_log_of_a_case_only_to_those_who_oversee_it() {
     Page page = page();
-    Visitor unit = new Visitor(page, "dudley");
-    unit.becomes("Angela Dunn");
+    BrowserUser unit = new BrowserUser(page, "dudley");
+    unit.signInAs("Angela Dunn");
     unit.open("/cases");
     String aCase = page.locator("tbody th a").first().getAttribute("href");
     page.navigate(aCase + "/history");
     page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Who has opened it")).click();
-    unit.says("Angela Dunn");
-    unit.says("Its history");
-    assertNoBarriers(page);
+    unit.assertShows("Angela Dunn");
+    unit.assertShows("Its history");
+    assertAccessible(page);
     screenshot(page, "readings");
     Page narrow = narrowPage();
-    new Visitor(narrow, "dudley").becomes("Angela Dunn");
+    new BrowserUser(narrow, "dudley").signInAs("Angela Dunn");
     assertEquals(200, narrow.navigate(aCase + "/readings").status());
     assertEquals(
         0,
         narrow.evaluate(
             "document.documentElement.scrollWidth - document.documentElement.clientWidth"));
     screenshot(narrow, "readings-narrow");
-    unit.becomes("Marie Lennox");
+    unit.signInAs("Marie Lennox");
     page.navigate(aCase);
     assertEquals(0, page.locator("a:has-text('Who has opened it')").count());
     assertEquals(404, page.navigate(aCase + "/readings").status());
@@ -293,22 +293,22 @@ class PagesIT extends BrowserTest {
   @Test
   void of_a_meeting_change_with_who_is_there() {
     Page page = page();
-    Visitor v = new Visitor(page, "dudley");
-    v.becomes("Angela Dunn");
+    BrowserUser v = new BrowserUser(page, "dudley");
+    v.signInAs("Angela Dunn");
     String aCase =
         v.refers(
             "child-rapid-review",
             "dudley-council",
-            Visitor.weekdaysAgo(10),
+            BrowserUser.weekdaysAgo(10),
             Map.of(
                 "child-name", "Child Maple",
-                "council-aware", Visitor.weekdaysAgo(11).toString(),
+                "council-aware", BrowserUser.weekdaysAgo(11).toString(),
                 "abuse", "suspected",
                 "died", "no",
                 "seriously-harmed", "yes",
                 "looked-after", "no"));
-    v.does(aCase, "scoping-sent", Visitor.weekdaysAgo(9));
-    page.navigate(v.setsMeeting(aCase, "rapid-review"));
+    v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
+    page.navigate(v.schedulesMeeting(aCase, "rapid-review"));
     screenshot(page, "meeting-before");
     page.locator("input[name^=where-][value=room]")
         .first()
@@ -316,7 +316,7 @@ class PagesIT extends BrowserTest {
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Save attendance")).click();
     page.waitForURL("**?done=attendance");
     assertTrue(page.locator(".app-seat--taken").count() > 0, page.content());
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "meeting");
   }
 }

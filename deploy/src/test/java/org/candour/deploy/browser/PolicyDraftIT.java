@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Page;
 import java.time.LocalDate;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -14,12 +14,12 @@ class PolicyDraftIT extends BrowserTest {
 
   @Test
   void written_by_one_and_approved_by_another_without_scripts() {
-    flow(pageWithoutJavaScript(), far(), false);
+    flow(pageWithoutJavaScript(), farFutureDate(), false);
   }
 
   @Test
   void and_with_them_on_a_small_screen() {
-    flow(narrowPage(), far().plusDays(1), true);
+    flow(narrowPage(), farFutureDate().plusDays(1), true);
   }
 
   /**
@@ -28,58 +28,58 @@ class PolicyDraftIT extends BrowserTest {
    * @param looks whether to check each page too, which needs JavaScript
    */
   private void flow(Page page, LocalDate from, boolean looks) {
-    Visitor v = new Visitor(page, "stockport");
-    v.becomes("Fiona Grant");
+    BrowserUser v = new BrowserUser(page, "stockport");
+    v.signInAs("Fiona Grant");
     v.open("/policy");
     page.locator("a:has-text('Change this policy')").click();
-    looks(looks, page, "draft-none");
+    checkPage(looks, page, "draft-none");
     v.press("Begin a draft");
-    v.says("Your policy in force has not changed");
+    v.assertShows("Your policy in force has not changed");
 
     page.locator("a:has-text('or as text')").click();
     String text = page.locator("#text").inputValue();
     page.locator("#text")
         .fill(text.replace("referral: Form A", "referral: Form " + from.getDayOfMonth()));
-    looks(looks, page, "draft-text");
+    checkPage(looks, page, "draft-text");
     v.press("Save");
-    v.says("One sentence changed");
-    v.says("Referral: Form " + from.getDayOfMonth());
-    looks(looks, page, "draft");
+    v.assertShows("One sentence changed");
+    v.assertShows("Referral: Form " + from.getDayOfMonth());
+    checkPage(looks, page, "draft");
 
     page.locator("a:has-text('Send it for approval')").click();
     v.press("Send for approval");
-    v.says("Give the day from which it is to hold");
+    v.assertShows("Give the day from which it is to hold");
     v.date("from", from);
-    looks(looks, page, "draft-send");
+    checkPage(looks, page, "draft-send");
     v.press("Send for approval");
-    v.says("Waits for approval");
+    v.assertShows("Waits for approval");
     assertFalse(page.content().contains("I approve it"), "not by whoever wrote it");
 
-    v.becomes("Ben Yardley");
-    v.says("A change of your policy waits for you");
+    v.signInAs("Ben Yardley");
+    v.assertShows("A change of your policy waits for you");
     page.locator("a:has-text('and approve or return it')").click();
-    looks(looks, page, "proposal");
+    checkPage(looks, page, "proposal");
     v.answer("answer", "approve");
     v.press("Send your answer");
-    v.says("Approved, not in force yet");
-    looks(looks, page, "versions");
+    v.assertShows("Approved, not in force yet");
+    checkPage(looks, page, "versions");
 
     page.locator("a:has-text('Withdraw')").first().click();
     v.answer("reason", "It was a test.");
     v.press("Withdraw it");
-    v.says("will not take effect");
+    v.assertShows("will not take effect");
   }
 
   /** Returns a date so far ahead that no other test on the shared service uses the new version. */
-  private static LocalDate far() {
-    return LocalDate.now(Civil.LONDON).plusDays(600);
+  private static LocalDate farFutureDate() {
+    return LocalDate.now(LondonTime.LONDON).plusDays(600);
   }
 
-  private void looks(boolean looks, Page page, String name) {
+  private void checkPage(boolean looks, Page page, String name) {
     if (!looks) {
       return;
     }
-    assertNoBarriers(page);
+    assertAccessible(page);
     assertEquals(
         0,
         page.evaluate(

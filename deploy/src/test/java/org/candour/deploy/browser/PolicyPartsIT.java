@@ -14,16 +14,16 @@ import org.junit.jupiter.api.Test;
 class PolicyPartsIT extends BrowserTest {
   private static final Locator.CheckOptions FORCED = new Locator.CheckOptions().setForce(true);
 
-  private static Visitor writes(Page page, String partnership, String who) {
-    Visitor v = new Visitor(page, partnership);
-    v.becomes(who);
+  private static BrowserUser writes(Page page, String partnership, String who) {
+    BrowserUser v = new BrowserUser(page, partnership);
+    v.signInAs(who);
     v.beginsDraft();
     v.open("/policy/draft/chapters");
     return v;
   }
 
   /** Searches for a sentence and opens its form. */
-  private static void finds(Page page, Visitor v, String words, String sentence) {
+  private static void finds(Page page, BrowserUser v, String words, String sentence) {
     v.open("/policy/draft/chapters");
     page.locator("#q").fill(words);
     page.locator("main button:has-text('Find')").click();
@@ -31,28 +31,28 @@ class PolicyPartsIT extends BrowserTest {
   }
 
   @Test
-  void changes_a_quorum_and_lets_the_examples_say_so() {
+  void changes_a_quorum_and_updates_the_examples() {
     Page page = page();
-    Visitor v = writes(page, "mk-together", "Grace Adeyemi");
-    assertNoBarriers(page);
+    BrowserUser v = writes(page, "mk-together", "Grace Adeyemi");
+    assertAccessible(page);
     screenshot(page, "policy-chapters");
     finds(page, v, "at least 4 members", "At least 4 members");
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "policy-quorum");
     v.answer("at-least", "5");
     v.answer("rule-says", "At least five of the responsible authorities must be there.");
     v.press("Save");
-    v.says("At least 4 members");
-    v.says("At least 5 members");
-    v.says("These examples expected something else");
-    assertNoBarriers(page);
+    v.assertShows("At least 4 members");
+    v.assertShows("At least 5 members");
+    v.assertShows("These examples expected something else");
+    assertAccessible(page);
     screenshot(page, "policy-saved");
     page.locator("a:has-text('Look at what is wrong, and mend it')").click();
     for (int n = 0; n < 60 && page.locator("text=are being played").count() > 0; n++) {
       page.waitForTimeout(1000);
       page.reload();
     }
-    assertNoBarriers(page);
+    assertAccessible(page);
     screenshot(page, "policy-checks");
     int groups = page.locator("button:has-text('This is what we want now')").count();
     assertTrue(groups > 0);
@@ -67,16 +67,16 @@ class PolicyPartsIT extends BrowserTest {
   @Test
   void changes_a_time_limit_without_scripts_and_undoes_it() {
     Page page = pageWithoutJavaScript();
-    Visitor v = writes(page, "kent", "Diane Whitlock");
+    BrowserUser v = writes(page, "kent", "Diane Whitlock");
     finds(page, v, "working days", "working days");
     String unit = "select[name$='.unit']";
     Locator number = page.locator("input[name='" + limit(page.locator(unit).first()) + "']");
     String before = number.inputValue();
     number.fill(before + "0");
     v.press("Save");
-    v.says(before + "0 working days");
+    v.assertShows(before + "0 working days");
     v.press("Undo");
-    v.says(before + " working days");
+    v.assertShows(before + " working days");
   }
 
   private static String limit(Locator unit) {
@@ -86,44 +86,44 @@ class PolicyPartsIT extends BrowserTest {
   @Test
   void adds_a_question_to_a_step() {
     Page page = page();
-    Visitor v = writes(page, "stockport", "Fiona Grant");
+    BrowserUser v = writes(page, "stockport", "Fiona Grant");
     page.locator("a:has-text('Case referred to the panel')").click();
     page.locator("section:has(h2:has-text('At what level')) a:has-text('Add a question')").click();
     v.press("Save");
     assertTrue(page.title().startsWith("Error: "), page.title());
-    assertNoBarriers(page);
+    assertAccessible(page);
     v.answer("name", "Who tells the family?");
     page.locator("input[value='takes']").check(FORCED);
     page.locator("input[type=radio][value='short text']").check(FORCED);
     v.press("Save");
-    v.says("Who tells the family? (in words)");
+    v.assertShows("Who tells the family? (in words)");
     screenshot(page, "policy-question");
     page.locator("a:has-text('Change it again')").click();
-    v.says("Change the question");
+    v.assertShows("Change the question");
     assertEquals("Who tells the family?", page.locator("main [name='name']").inputValue());
   }
 
   @Test
   void adds_a_type_of_review_like_another_and_takes_a_step_out_of_it() {
     Page page = pageWithoutJavaScript();
-    Visitor v = writes(page, "dudley", "Angela Dunn");
+    BrowserUser v = writes(page, "dudley", "Angela Dunn");
     page.locator("a:has-text('Add a type of review')").click();
     page.locator("input[name='like']").first().check(FORCED);
     v.answer("name", "Learning circle");
     v.press("Add");
-    v.says("Review: Learning circle");
+    v.assertShows("Review: Learning circle");
     page.locator("a:has-text('Take out')").last().click();
     v.press("Take out");
-    v.says("Your change has been saved");
-    v.says("This is gone.");
+    v.assertShows("Your change has been saved");
+    v.assertShows("This is gone.");
   }
 
   @Test
-  void is_told_when_somebody_else_was_at_the_same_sentence() {
-    Page one = page();
+  void is_told_when_another_user_changed_the_same_sentence() {
+    Page firstPage = page();
     Page other = page();
-    Visitor grace = writes(one, "mk-together", "Grace Adeyemi");
-    Visitor second = writes(other, "mk-together", "Grace Adeyemi");
+    BrowserUser grace = writes(firstPage, "mk-together", "Grace Adeyemi");
+    BrowserUser second = writes(other, "mk-together", "Grace Adeyemi");
     String form = "/policy/draft/part?at=bodies.lcrp.also called";
     grace.open(form.replace(" ", "%20"));
     second.open(form.replace(" ", "%20"));
@@ -131,12 +131,12 @@ class PolicyPartsIT extends BrowserTest {
     grace.press("Save");
     second.answer("also-called", "Our panel");
     second.press("Save");
-    second.says("changed this while you had it open");
-    second.says("The panel");
+    second.assertShows("changed this while you had it open");
+    second.assertShows("The panel");
     assertEquals("Our panel", other.locator("[name='also-called']").inputValue());
-    assertNoBarriers(other);
+    assertAccessible(other);
     screenshot(other, "policy-two-at-once");
     second.press("Save");
-    second.says("It is also called Our panel.");
+    second.assertShows("It is also called Our panel.");
   }
 }

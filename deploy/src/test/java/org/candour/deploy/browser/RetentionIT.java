@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.casework.journal.Redactor;
-import org.candour.deploy.api.Client;
-import org.candour.deploy.api.Schemas;
-import org.candour.deploy.launch.FrontDoor;
+import org.candour.deploy.api.ServedOpenApiSchemas;
+import org.candour.deploy.api.TestApiClient;
+import org.candour.deploy.launch.DemoSignInClient;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,7 @@ class RetentionIT extends BrowserTest {
   private static final Map<String, String> FACTS =
       Map.of(
           "child-name", "Child Hornbeam",
-          "council-aware", Visitor.weekdaysAgo(4).toString(),
+          "council-aware", BrowserUser.weekdaysAgo(4).toString(),
           "abuse", "suspected",
           "died", "no",
           "seriously-harmed", "yes",
@@ -36,7 +36,7 @@ class RetentionIT extends BrowserTest {
   /**
    * Creates a sandbox whose policy retains cases without a review for a month, and returns its id.
    */
-  private String sandbox(Page page, Visitor v) {
+  private String sandbox(Page page, BrowserUser v) {
     v.beginsDraft();
     v.open("/policy/draft/part?at=retention.cases%20without%20a%20review");
     v.answer("kept-for", "1 month");
@@ -45,53 +45,54 @@ class RetentionIT extends BrowserTest {
     v.answer("rule-level", "refuse");
     screenshot(page, "retention-policy-form");
     v.press("Save");
-    v.says("is kept for 1 month after it ended");
+    v.assertShows("is kept for 1 month after it ended");
     v.open("/sandbox");
     v.press("Try your draft in a new sandbox");
-    v.says("Who do you want to be?");
+    v.assertShows("Who do you want to be?");
     return page.url().replaceAll(".*/p/([^/]+)/.*", "$1");
   }
 
   @Test
-  void is_kept_like_what_is_known_of_somebody_who_is_put_on_hold() {
+  void is_retained_like_the_record_of_a_person_on_hold() {
     Page page = page();
-    Visitor v = new Visitor(page, "mk-together");
-    v.becomes("Grace Adeyemi");
+    BrowserUser v = new BrowserUser(page, "mk-together");
+    v.signInAs("Grace Adeyemi");
     v.open("/people/person?who=tom-ferris");
     page.locator("a:has-text('How long this is kept')").click();
     v.answer("reason", "A tribunal has asked for it.");
     v.press("Put it on hold");
-    v.says("What is known of this person has been on hold since");
-    assertNoBarriers(page);
+    v.assertShows("What is known of this person has been on hold since");
+    assertAccessible(page);
     screenshot(page, "retention-person");
     v.open("/people/history");
-    v.says("Put on hold: Tom Ferris");
+    v.assertShows("Put on hold: Tom Ferris");
     v.open("/retention");
     page.locator("main dt a:has-text('Tom Ferris')").click();
     v.answer("reason", "It is over.");
     v.press("Lift the hold");
-    v.says("Put it on hold");
+    v.assertShows("Put it on hold");
   }
 
   @Test
-  void is_listed_kept_by_a_hold_and_erased_after_a_look_over_it() {
+  void is_listed_retained_by_a_hold_and_erased_after_a_preview() {
     Page page = page();
-    Visitor real = new Visitor(page, "dudley");
-    real.becomes("Angela Dunn");
+    BrowserUser real = new BrowserUser(page, "dudley");
+    real.signInAs("Angela Dunn");
     real.open("/retention");
-    real.says("not set by this framework");
+    real.assertShows("not set by this framework");
 
-    Visitor v = new Visitor(page, sandbox(page, real));
-    String aCase = v.refers("child-rapid-review", "dudley-council", Visitor.weekdaysAgo(3), FACTS);
+    BrowserUser v = new BrowserUser(page, sandbox(page, real));
+    String aCase =
+        v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(3), FACTS);
     page.navigate(aCase + "/set-aside");
     v.answer("reason", "Sent twice.");
     v.press("Continue");
     v.press("Close the case");
     page.locator("a:has-text('How long it is kept')").click();
-    v.says("It is kept until");
+    v.assertShows("It is kept until");
     v.answer("reason", "The coroner has asked for it.");
     v.press("Put it on hold");
-    v.says("The coroner has asked for it.");
+    v.assertShows("The coroner has asked for it.");
     for (int week = 0; week < 5; week++) {
       v.open("/sandbox");
       v.press("A week");
@@ -99,33 +100,33 @@ class RetentionIT extends BrowserTest {
 
     v.open("/cases");
     page.locator("a:has-text('Records past their time')").click();
-    v.says("On hold since");
+    v.assertShows("On hold since");
     page.locator("main dt a").click();
-    v.says("nothing of it can be erased");
-    assertNoBarriers(page);
+    v.assertShows("nothing of it can be erased");
+    assertAccessible(page);
     screenshot(page, "retention-held");
     v.answer("reason", "The inquest is over.");
     v.press("Lift the hold");
     v.open("/retention");
-    v.says("1 month after the case ended on");
-    assertNoBarriers(page);
+    v.assertShows("1 month after the case ended on");
+    assertAccessible(page);
     screenshot(page, "retention-list");
 
     page.locator("main dt a").click();
     screenshot(page, "retention-record");
     v.press("Continue to erase it");
     v.press("Erase the record");
-    v.says("Confirm that this cannot be undone");
-    assertNoBarriers(page);
+    v.assertShows("Confirm that this cannot be undone");
+    assertAccessible(page);
     screenshot(page, "retention-check");
     page.locator("#sure").check(new Locator.CheckOptions().setForce(true));
     v.press("Erase the record");
-    v.says("There is nothing to erase");
+    v.assertShows("There is nothing to erase");
     page.navigate(aCase);
-    v.says("What was personal in this case was erased on");
+    v.assertShows("What was personal in this case was erased on");
     assertFalse(page.content().contains("take this back"));
     page.navigate(aCase + "/history");
-    v.says("Erased as past its time");
+    v.assertShows("Erased as past its time");
     screenshot(page, "retention-history");
     assertFalse(page.content().contains("Hornbeam"));
 
@@ -135,35 +136,39 @@ class RetentionIT extends BrowserTest {
     real.press("Set it aside");
   }
 
-  private static Client api(String person) throws IOException, InterruptedException {
+  private static TestApiClient api(String person) throws IOException, InterruptedException {
     String token =
-        FrontDoor.of(HttpClient.newHttpClient(), address())
-            .token(new FrontDoor.Person("mk-together", person));
-    Client anonymous =
-        new Client(address().resolve("/api"), Optional.empty(), new Schemas("components: {}"));
+        DemoSignInClient.of(HttpClient.newHttpClient(), baseUrl())
+            .token(new DemoSignInClient.Person("mk-together", person));
+    TestApiClient anonymous =
+        new TestApiClient(
+            baseUrl().resolve("/api"),
+            Optional.empty(),
+            new ServedOpenApiSchemas("components: {}"));
     String description =
-        anonymous.send(anonymous.request("/openapi").GET()).must(200).whole().body();
-    return new Client(address().resolve("/api"), Optional.of(token), new Schemas(description));
+        anonymous.send(anonymous.request("/openapi").GET()).expectStatus(200).whole().body();
+    return new TestApiClient(
+        baseUrl().resolve("/api"), Optional.of(token), new ServedOpenApiSchemas(description));
   }
 
   /** Refers a case and asks the hospital for a return. Returns the reference. */
-  private static String askHospital(Client unit) {
+  private static String askHospital(TestApiClient unit) {
     String referral =
         """
    {'type': 'child-rapid-review', 'agency': 'mkcc', 'answers': {'reason': 'Injured at home.'},
     'facts': {'subject': 'child', 'subject-name': 'Child Rowan', 'born': '2020-01-01',
      'incident-on': 'DAY', 'died': false, 'seriously-harmed': true, 'abuse': 'known',
      'threshold-disputed': false, 'other-threshold-disputed': false}}"""
-            .replace("DAY", Visitor.weekdaysAgo(2).toString());
+            .replace("DAY", BrowserUser.weekdaysAgo(2).toString());
     String reference =
-        unit.post(MK + "/cases", referral).must(201).body().path("reference").asText();
+        unit.post(MK + "/cases", referral).expectStatus(201).body().path("reference").asText();
     for (String entry :
         List.of(
             "'do': 'do-step', 'step': 'threshold-agreement', 'answer': 'strategy-meeting'",
             "'do': 'do-step', 'step': 'begin'",
             "'do': 'ask-agencies', 'step': 'agency-information', 'agencies': ['mkuh'], 'contacts': [{'agency': 'mkuh', 'person': 'priya-nair'}]")) {
       unit.post(MK + "/cases/" + reference + "/entries", "{'review': 'review-1', " + entry + "}")
-          .must(200);
+          .expectStatus(200);
     }
     return reference;
   }
@@ -171,8 +176,8 @@ class RetentionIT extends BrowserTest {
   @Test
   void loses_the_file_of_an_unsent_return_unseen_and_says_what_else_will_go()
       throws IOException, InterruptedException {
-    Client unit = api("grace-adeyemi");
-    Client hospital = api("priya-nair");
+    TestApiClient unit = api("grace-adeyemi");
+    TestApiClient hospital = api("priya-nair");
     String reference = askHospital(unit);
     String caseUrl = MK + "/cases/" + reference;
     String draft = caseUrl + "/reviews/review-1/steps/agency-information/returns/mkuh";
@@ -180,7 +185,7 @@ class RetentionIT extends BrowserTest {
         .post(
             draft,
             "{'do': 'save-return', 'answers': {'what-is-known': 'Injured at home. Seen twice.'}}")
-        .must(200);
+        .expectStatus(200);
     hospital
         .send(
             hospital
@@ -189,39 +194,39 @@ class RetentionIT extends BrowserTest {
                         + "/files?name=Quill.txt&review=review-1&step=agency-information&agency=mkuh")
                 .header("Content-Type", "application/octet-stream")
                 .POST(HttpRequest.BodyPublishers.ofString("Notes.")))
-        .must(201);
+        .expectStatus(201);
 
     Page page = page();
-    Visitor visitor = new Visitor(page, "mk-together");
-    visitor.becomes("Grace Adeyemi");
+    BrowserUser visitor = new BrowserUser(page, "mk-together");
+    visitor.signInAs("Grace Adeyemi");
     visitor.open("/cases/" + reference + "/history/3/erase");
     page.locator("#value").check(new Locator.CheckOptions().setForce(true));
     visitor.answer("reason", "The family asked.");
     visitor.press("Continue");
-    visitor.says("will be removed from 1 draft return");
+    visitor.assertShows("will be removed from 1 draft return");
     screenshot(page, "erasure-impact");
 
     visitor.open("/cases/" + reference + "/retention");
     page.locator("a:has-text('A file that you cannot see')").click();
     assertThat(page.content()).doesNotContain("Quill");
-    assertNoBarriers(page);
+    assertAccessible(page);
     page.locator("#items").check(new Locator.CheckOptions().setForce(true));
     visitor.answer("reason", "It is about another family.");
     visitor.press("Continue");
-    visitor.says("What will be kept");
-    assertNoBarriers(page);
+    visitor.assertShows("What will be kept");
+    assertAccessible(page);
     page.locator("#sure").check(new Locator.CheckOptions().setForce(true));
     visitor.press("Erase these items");
-    visitor.says("have been erased for good");
+    visitor.assertShows("have been erased for good");
     screenshot(page, "erasure-stored-data");
-    assertThat(hospital.get(caseUrl + "/files").must(200).body().toString())
+    assertThat(hospital.get(caseUrl + "/files").expectStatus(200).body().toString())
         .doesNotContain("Quill");
     assertThat(hospital.get(draft).body().toString()).contains("Injured at home. Seen twice.");
 
     String stored = MK + "/erasure/cases/" + reference;
     String item = "return.review-1.agency-information.mkuh";
-    hospital.get(stored).must(404);
-    unit.get(stored + "?items=unknown").must(400);
+    hospital.get(stored).expectStatus(404);
+    unit.get(stored + "?items=unknown").expectStatus(400);
     assertThat(
             unit.get(stored + "?items=" + item, "StoredData")
                 .body()
@@ -229,8 +234,8 @@ class RetentionIT extends BrowserTest {
                 .asInt(-1))
         .isZero();
     String erase = "{'items': ['" + item + "'], 'reason': 'Asked.', 'confirm': 'cannot be undone'}";
-    unit.post(stored, erase).must(200);
-    unit.post(stored, erase).must(422);
+    unit.post(stored, erase).expectStatus(200);
+    unit.post(stored, erase).expectStatus(422);
     assertThat(hospital.get(draft).body().toString())
         .contains(Redactor.MARKER)
         .doesNotContain("Seen twice");

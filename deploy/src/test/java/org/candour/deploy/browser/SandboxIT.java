@@ -13,13 +13,13 @@ class SandboxIT extends BrowserTest {
   @Test
   void as_it_was_saved_last_and_anew_after_the_next_save() {
     Page page = page();
-    Visitor v = new Visitor(page, "kent");
-    v.becomes("Diane Whitlock");
+    BrowserUser v = new BrowserUser(page, "kent");
+    v.signInAs("Diane Whitlock");
     v.beginsDraft();
     page.locator("a:has-text('in a sandbox')").click();
-    assertNoBarriers(page);
+    assertAccessible(page);
     v.press("Try your draft in a new sandbox");
-    v.says("Who do you want to be?");
+    v.assertShows("Who do you want to be?");
     v.press("A day");
     String says = page.locator(".app-sandbox").innerText();
     assertTrue(says.contains("It began with your draft as saved on"), says);
@@ -29,16 +29,16 @@ class SandboxIT extends BrowserTest {
     page.locator("#text").fill(page.locator("#text").inputValue() + "\n# Tried.\n");
     v.press("Save");
     v.open("/sandbox");
-    v.says("The draft was changed after that");
-    assertNoBarriers(page);
+    v.assertShows("The draft was changed after that");
+    assertAccessible(page);
     screenshot(page, "sandbox-of-a-draft");
     v.press("Take the newest text of your draft");
-    v.says("Who do you want to be?");
+    v.assertShows("Who do you want to be?");
     String newest = page.url();
 
     v.open("/sandbox");
     v.press("Close the sandbox");
     assertEquals(0, page.locator("a:has-text('Go to the sandbox')").count());
-    v.findsNothing(newest);
+    v.assertNotFound(newest);
   }
 }

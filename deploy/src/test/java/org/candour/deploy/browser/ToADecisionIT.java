@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("From a referral to a decision")
 class ToADecisionIT extends BrowserTest {
   private static String daysAgo(int count) {
-    return Visitor.weekdaysAgo(count).toString();
+    return BrowserUser.weekdaysAgo(count).toString();
   }
 
   private static Map<String, String> child(String nameFact, String name) {
@@ -31,33 +31,33 @@ class ToADecisionIT extends BrowserTest {
   @Test
   void in_dudley_nothing_is_decided_until_health_is_there() {
     Page page = page();
-    Visitor v = new Visitor(page, "dudley");
-    v.becomes("Marie Lennox");
+    BrowserUser v = new BrowserUser(page, "dudley");
+    v.signInAs("Marie Lennox");
     String aCase =
         v.refers(
             "child-rapid-review",
             "dudley-council",
-            Visitor.weekdaysAgo(10),
+            BrowserUser.weekdaysAgo(10),
             child("child-name", "Child Rowan"));
-    v.becomes("Angela Dunn");
-    v.does(aCase, "scoping-sent", Visitor.weekdaysAgo(9));
+    v.signInAs("Angela Dunn");
+    v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     v.namesAgencies(aCase, "dudley-council", "icb", "west-midlands-police");
-    v.becomes("Jo Stanton");
+    v.signInAs("Jo Stanton");
     v.answersForAgency(aCase, "scoping-returned", "return");
 
-    v.becomes("Angela Dunn");
-    String meeting = v.setsMeeting(aCase, "rapid-review");
+    v.signInAs("Angela Dunn");
+    String meeting = v.schedulesMeeting(aCase, "rapid-review");
     v.arrive(meeting, "marie-lennox", "jo-stanton");
-    v.says("Not quorate");
-    v.says("You cannot record a decision until the meeting is quorate");
-    assertNoBarriers(page);
+    v.assertShows("Not quorate");
+    v.assertShows("You cannot record a decision until the meeting is quorate");
+    assertAccessible(page);
     String item = page.locator("a:has-text('report what happened')").last().getAttribute("href");
     page.navigate(item.replace("basis=report", "option=cspr"));
     v.answersTheRest();
     v.press("Continue");
     v.press("Record the decision");
     assertTrue(page.title().startsWith("Error: "), page.title());
-    v.says("Rule DU-C-01");
+    v.assertShows("Rule DU-C-01");
     assertEquals("Invented words.", page.locator("[name='answer-facts-reviewed']").inputValue());
     screenshot(page, "inquorate-refused");
 
@@ -66,58 +66,58 @@ class ToADecisionIT extends BrowserTest {
     v.answersTheRest();
     v.press("Continue");
     v.press("Record the decision");
-    v.says("The decision has been recorded");
+    v.assertShows("The decision has been recorded");
 
-    v.becomes("Robert Okafor");
+    v.signInAs("Robert Okafor");
     v.choose(aCase, "independent-chair", "endorse");
     v.answer("option", "endorses");
     v.answersTheRest();
     v.press("Record");
-    v.says("It has been recorded");
-    v.says("Template and letter sent to the national Panel");
+    v.assertShows("It has been recorded");
+    v.assertShows("Template and letter sent to the national Panel");
   }
 
   @Test
   void in_kent_the_group_decides_on_a_small_screen() {
     Page page = narrowPage();
-    Visitor v = new Visitor(page, "kent");
-    v.becomes("Amara Cole");
+    BrowserUser v = new BrowserUser(page, "kent");
+    v.signInAs("Amara Cole");
     Map<String, String> facts = child("child-name", "Child Willow");
     facts.put("panel-notified", "yes");
     facts.put("place", "our-area");
     facts.put("normally-resident", "yes");
-    String aCase = v.refers("rapid-review", "county-council", Visitor.weekdaysAgo(10), facts);
+    String aCase = v.refers("rapid-review", "county-council", BrowserUser.weekdaysAgo(10), facts);
     v.declares(aCase);
-    v.becomes("Diane Whitlock");
-    v.does(aCase, "summaries-requested", Visitor.weekdaysAgo(10));
+    v.signInAs("Diane Whitlock");
+    v.does(aCase, "summaries-requested", BrowserUser.weekdaysAgo(10));
     v.namesAgencies(aCase, "county-council", "kent-police");
-    v.becomes("Hannah Frost");
+    v.signInAs("Hannah Frost");
     v.declares(aCase);
     v.answersForAgency(aCase, "agency-summaries", "summary");
-    v.becomes("Diane Whitlock");
-    v.does(aCase, "collated", Visitor.weekdaysAgo(0));
-    v.does(aCase, "papers-sent", Visitor.weekdaysAgo(0));
-    String meeting = v.setsMeeting(aCase, "decision");
+    v.signInAs("Diane Whitlock");
+    v.does(aCase, "collated", BrowserUser.weekdaysAgo(0));
+    v.does(aCase, "papers-sent", BrowserUser.weekdaysAgo(0));
+    String meeting = v.schedulesMeeting(aCase, "decision");
     v.arrive(meeting, "amara-cole", "gareth-pugh", "rachel-tan");
-    v.says("Quorum is not set by this framework");
-    v.says("Nobody is recorded as chairing this meeting");
-    v.somebodyTakesTheChair(meeting);
-    fits(page);
+    v.assertShows("Quorum is not set by this framework");
+    v.assertShows("Nobody is recorded as chairing this meeting");
+    v.assignsChair(meeting);
+    assertFitsScreen(page);
     screenshot(page, "meeting-narrow");
     v.decides(meeting, "lcspr");
     v.answersTheRest();
     v.allVoteFor();
-    fits(page);
+    assertFitsScreen(page);
     v.press("Continue");
     v.press("Record the decision");
-    v.says("The decision has been recorded");
+    v.assertShows("The decision has been recorded");
     page.navigate(aCase);
-    v.says("Local child safeguarding practice review");
-    fits(page);
+    v.assertShows("Local child safeguarding practice review");
+    assertFitsScreen(page);
     screenshot(page, "case-narrow");
   }
 
-  private static void fits(Page page) {
+  private static void assertFitsScreen(Page page) {
     Object over =
         page.evaluate(
             "document.documentElement.scrollWidth - document.documentElement.clientWidth");
@@ -127,25 +127,26 @@ class ToADecisionIT extends BrowserTest {
   @Test
   void in_stockport_the_panel_decides_without_a_quorum_and_without_scripts() {
     Page page = pageWithoutJavaScript();
-    Visitor v = new Visitor(page, "stockport");
-    v.becomes("Sadia Rahman");
+    BrowserUser v = new BrowserUser(page, "stockport");
+    v.signInAs("Sadia Rahman");
     Map<String, String> facts =
         Map.of("born", "2014-03-02", "scr-likely", "no", "case-kind", "near-miss");
-    String aCase = v.refers("case-referral", "education-service", Visitor.weekdaysAgo(10), facts);
-    v.becomes("Fiona Grant");
-    v.does(aCase, "circulated", Visitor.weekdaysAgo(6));
-    v.becomes("Ben Yardley");
-    String meeting = v.setsMeeting(aCase, "panel-decision");
+    String aCase =
+        v.refers("case-referral", "education-service", BrowserUser.weekdaysAgo(10), facts);
+    v.signInAs("Fiona Grant");
+    v.does(aCase, "circulated", BrowserUser.weekdaysAgo(6));
+    v.signInAs("Ben Yardley");
+    String meeting = v.schedulesMeeting(aCase, "panel-decision");
     v.arrive(meeting, "fiona-grant", "alan-dixon", "sadia-rahman");
-    v.says("Quorum is not set by this framework");
-    v.somebodyTakesTheChair(meeting);
+    v.assertShows("Quorum is not set by this framework");
+    v.assignsChair(meeting);
     v.decides(meeting, "malr");
     v.answersTheRest();
     v.press("Continue");
     v.press("Record the decision");
-    v.says("The decision has been recorded");
+    v.assertShows("The decision has been recorded");
     page.navigate(aCase);
-    v.says("Multi-Agency Learning Review");
+    v.assertShows("Multi-Agency Learning Review");
     screenshot(page, "case-no-clock");
   }
 }

@@ -16,7 +16,7 @@ import javax.tools.ToolProvider;
  * A Java client generated from an OpenAPI specification by OpenAPI Generator, which runs in a
  * separate process.
  */
-record GeneratedClient(Path folder, String said) {
+record GeneratedClient(Path folder, String output) {
   private static final Path GENERATOR =
       Path.of("target/openapi-generator/openapi-generator-cli.jar").toAbsolutePath();
 
@@ -45,11 +45,11 @@ record GeneratedClient(Path folder, String said) {
             .start();
     boolean ended = generator.waitFor(5, TimeUnit.MINUTES);
     generator.destroyForcibly();
-    String said = Files.readString(output);
+    String generatorOutput = Files.readString(output);
     if (!ended || generator.exitValue() != 0) {
-      throw new IllegalStateException(said);
+      throw new IllegalStateException(generatorOutput);
     }
-    return new GeneratedClient(folder, said);
+    return new GeneratedClient(folder, generatorOutput);
   }
 
   /**
@@ -57,8 +57,9 @@ record GeneratedClient(Path folder, String said) {
    * examples, which are only documentation, and it treats a binary body as a model named like
    * Java's {@code File}.
    */
-  List<String> complaints() {
-    return said.lines()
+  List<String> warnings() {
+    return output
+        .lines()
         .filter(l -> l.contains("WARN") || l.contains("ERROR"))
         .filter(l -> !l.contains("Ignoring complex example on request body"))
         .filter(l -> !l.contains("File (reserved word) cannot be used as model name"))

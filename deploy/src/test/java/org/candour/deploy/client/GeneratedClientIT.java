@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiFunction;
-import org.candour.deploy.launch.FrontDoor;
+import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
 import org.candour.deploy.launch.SharedService;
 import org.junit.jupiter.api.DisplayName;
@@ -36,7 +36,7 @@ class GeneratedClientIT {
   private final URI service;
 
   GeneratedClientIT(RunningService service) {
-    this.service = service.address();
+    this.service = service.baseUrl();
   }
 
   @Test
@@ -84,9 +84,9 @@ class GeneratedClientIT {
 
   @Tag("long")
   @Test
-  void as_served_is_made_without_complaint_and_refers_and_reads_a_case() throws Exception {
+  void as_served_is_generated_without_warnings_and_refers_and_reads_a_case() throws Exception {
     GeneratedClient served = client(description());
-    assertEquals(List.of(), served.complaints());
+    assertEquals(List.of(), served.warnings());
 
     assertReferredAndRead(run(served, "ReferAndRead", "mk-together", "grace-adeyemi"));
   }
@@ -127,7 +127,8 @@ class GeneratedClientIT {
   }
 
   private Map<String, String> headers(String partnership, String person) throws Exception {
-    String token = FrontDoor.of(HTTP, service).token(new FrontDoor.Person(partnership, person));
+    String token =
+        DemoSignInClient.of(HTTP, service).token(new DemoSignInClient.Person(partnership, person));
     return new HashMap<>(Map.of("Authorization", "Bearer " + token));
   }
 

@@ -17,8 +17,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import javax.sql.DataSource;
-import org.candour.config.Catalogue;
-import org.candour.deploy.demonstration.Demonstration;
+import org.candour.config.BundledFrameworks;
+import org.candour.deploy.demonstration.DemoSeeder;
 import org.candour.tenancy.PartnershipId;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -32,21 +32,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ArquillianExtension.class)
 class ContainerIT {
   @Inject private DataSource dataSource;
-  @Inject private Demonstration demonstration;
+  @Inject private DemoSeeder demonstration;
 
   @Deployment
   public static WebArchive application() {
-    return ApplicationWar.with(ContainerIT.class, Token.class);
+    return ApplicationWar.with(ContainerIT.class, TestTokens.class);
   }
 
   @Test
   void the_application_reaches_its_database_as_the_runtime_user() throws SQLException {
-    assertTrue(answer("SELECT CURRENT_USER()").startsWith(System.getProperty("candour.jdbc.user")));
+    assertTrue(query("SELECT CURRENT_USER()").startsWith(System.getProperty("candour.jdbc.user")));
   }
 
   @Test
-  void the_database_counts_in_universal_time() throws SQLException {
-    assertEquals("+00:00", answer("SELECT @@session.time_zone"));
+  void the_database_uses_utc() throws SQLException {
+    assertEquals("+00:00", query("SELECT @@session.time_zone"));
   }
 
   @Test
@@ -56,22 +56,22 @@ class ContainerIT {
   }
 
   @Test
-  void every_invented_case_plays_to_its_end() {
-    for (PartnershipId partnership : Catalogue.partnerships()) {
-      assertEquals(List.of(), demonstration.play(partnership), partnership.value());
+  void every_demo_case_runs_to_its_end() {
+    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
+      assertEquals(List.of(), demonstration.runScripts(partnership), partnership.value());
     }
   }
 
   @Test
   void a_token_of_the_demonstrations_own_key_is_accepted(@ArquillianResource URI address)
       throws Exception {
-    assertEquals(200, partnerships(address, Token.of("somebody")));
+    assertEquals(200, partnerships(address, TestTokens.of("somebody")));
   }
 
   @Test
   void a_token_of_another_key_is_not(@ArquillianResource URI address) throws Exception {
     KeyPair another = KeyPairGenerator.getInstance("RSA").generateKeyPair();
-    assertEquals(401, partnerships(address, Token.of("somebody", another.getPrivate())));
+    assertEquals(401, partnerships(address, TestTokens.of("somebody", another.getPrivate())));
   }
 
   private static int partnerships(URI address, String token) throws Exception {
@@ -84,10 +84,10 @@ class ContainerIT {
         .statusCode();
   }
 
-  private String answer(String question) throws SQLException {
+  private String query(String sql) throws SQLException {
     try (Connection connection = dataSource.getConnection();
         Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(question)) {
+        ResultSet rows = statement.executeQuery(sql)) {
       rows.next();
       return rows.getString(1);
     }

@@ -14,8 +14,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import org.candour.deploy.settings.CannotStart;
-import org.candour.deploy.settings.Home;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.StartupException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("The embedded database")
 class EmbeddedDatabaseTest {
-  private static Home home;
+  private static DataDirectory home;
   private static EmbeddedDatabase database;
 
   @BeforeAll
-  static void start() throws CannotStart {
-    home = Home.take(TestHome.fresh());
-    database = EmbeddedDatabase.start(TestHome.PROGRAMS, home, Duration.ofSeconds(2));
+  static void start() throws StartupException {
+    home = DataDirectory.acquire(TestDataDirectories.fresh());
+    database = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home, Duration.ofSeconds(2));
   }
 
   @AfterAll
@@ -41,19 +41,19 @@ class EmbeddedDatabaseTest {
   }
 
   @Test
-  void lets_nobody_in_as_root_over_the_network() {
+  void refuses_root_over_the_network() {
     DatabaseLogin root = new DatabaseLogin(database.runtime().url(), "root", "");
     assertEquals("28000", assertThrows(SQLException.class, () -> connect(root)).getSQLState());
   }
 
   @Test
-  void lets_nobody_in_without_a_name() {
+  void refuses_anonymous_users() {
     DatabaseLogin nobody = new DatabaseLogin(database.runtime().url(), "", "");
     assertThrows(SQLException.class, () -> connect(nobody));
   }
 
   @Test
-  void gives_the_runtime_user_no_right_of_its_own() throws SQLException {
+  void gives_the_runtime_user_no_grants_by_default() throws SQLException {
     try (Connection owner = connect(database.owner());
         Statement statement = owner.createStatement()) {
       statement.execute("CREATE TABLE IF NOT EXISTS not_granted (id INT PRIMARY KEY)");
@@ -62,40 +62,40 @@ class EmbeddedDatabaseTest {
   }
 
   @Test
-  void comes_back_by_itself_when_it_was_killed() throws Exception {
+  void restarts_automatically_when_killed() throws Exception {
     Path pid = home.folder().resolve("database/server.pid");
     ProcessHandle killed = ProcessHandle.of(Long.parseLong(Files.readString(pid))).orElseThrow();
     killed.destroyForcibly();
     killed.onExit().join();
     Instant last = Instant.now().plusSeconds(60);
-    String said = "";
-    while (said.isEmpty() && Instant.now().isBefore(last)) {
+    String result = "";
+    while (result.isEmpty() && Instant.now().isBefore(last)) {
       try {
-        said = answer("SELECT 'back'");
+        result = query("SELECT 'back'");
       } catch (SQLException notYet) {
         Thread.sleep(200);
       }
     }
-    assertEquals("back", said);
+    assertEquals("back", result);
   }
 
   @Test
   void makes_no_key_pair_at_start() throws SQLException {
-    assertEquals("DISABLED", answer("SELECT @@have_ssl"));
+    assertEquals("DISABLED", query("SELECT @@have_ssl"));
   }
 
   @Test
-  void keeps_a_commit_that_it_has_answered() throws SQLException {
-    assertEquals("1", answer("SELECT @@innodb_flush_log_at_trx_commit"));
+  void makes_an_acknowledged_commit_durable() throws SQLException {
+    assertEquals("1", query("SELECT @@innodb_flush_log_at_trx_commit"));
   }
 
   @Test
   void keeps_microseconds() throws SQLException {
-    assertEquals("1.000001", answer("SELECT TIME_TO_SEC(TIMEDIFF('00:00:02.000001', '00:00:01'))"));
+    assertEquals("1.000001", query("SELECT TIME_TO_SEC(TIMEDIFF('00:00:02.000001', '00:00:01'))"));
   }
 
   @Test
-  void ends_a_query_that_runs_too_long_whoever_has_gone_away() throws SQLException {
+  void ends_a_long_query_even_if_its_client_has_gone() throws SQLException {
     try (Connection connection = connect(database.owner());
         Statement statement = connection.createStatement()) {
       statement.setQueryTimeout(
@@ -116,18 +116,18 @@ class EmbeddedDatabaseTest {
 
   @Test
   void lets_the_owner_take_as_long_as_a_migration_needs() throws SQLException {
-    assertEquals("1", answer("SELECT @@max_statement_time = 0"));
+    assertEquals("1", query("SELECT @@max_statement_time = 0"));
   }
 
   @Test
-  void says_nothing_of_its_passwords() {
+  void does_not_reveal_its_passwords() {
     assertFalse(database.owner().toString().contains(database.owner().password()));
   }
 
-  private static String answer(String question) throws SQLException {
+  private static String query(String sql) throws SQLException {
     try (Connection connection = connect(database.owner());
         Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(question)) {
+        ResultSet rows = statement.executeQuery(sql)) {
       rows.next();
       return rows.getString(1);
     }

@@ -15,8 +15,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import org.candour.deploy.settings.CannotStart;
-import org.candour.deploy.settings.Home;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.StartupException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("After the service's process is killed outright")
 class KilledProcessTest {
-  private final Path folder = TestHome.fresh();
+  private final Path folder = TestDataDirectories.fresh();
 
   @Test
   void the_next_start_stops_the_server_that_was_left_and_finds_the_data() throws Exception {
@@ -36,7 +36,7 @@ class KilledProcessTest {
   }
 
   @Test
-  void a_process_that_only_has_the_same_number_is_left_alone() throws Exception {
+  void an_unrelated_process_with_the_same_pid_is_left_alone() throws Exception {
     Files.createDirectories(folder.resolve("database"));
     Process other = new ProcessBuilder("sleep", "60").start();
     try {
@@ -52,8 +52,8 @@ class KilledProcessTest {
   void a_half_made_data_folder_is_made_again() throws Exception {
     Files.createDirectories(folder.resolve("database/data-being-made"));
     Files.writeString(folder.resolve("database/data-being-made/ibdata1"), "half");
-    try (Home home = Home.take(folder);
-        EmbeddedDatabase database = EmbeddedDatabase.start(TestHome.PROGRAMS, home)) {
+    try (DataDirectory home = DataDirectory.acquire(folder);
+        EmbeddedDatabase database = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home)) {
       assertTrue(
           Files.isDirectory(home.folder().resolve("database/data/mysql")), database::toString);
     }
@@ -65,12 +65,12 @@ class KilledProcessTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                StartsAndStaysUp.class.getName(),
+                LongRunningDatabaseMain.class.getName(),
                 folder.toString())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    try (BufferedReader said = killed.inputReader()) {
-      write(said.readLine(), said.readLine());
+    try (BufferedReader output = killed.inputReader()) {
+      write(output.readLine(), output.readLine());
       return ProcessHandle.of(
               Long.parseLong(Files.readString(folder.resolve("database/server.pid")).strip()))
           .orElseThrow();
@@ -87,9 +87,9 @@ class KilledProcessTest {
     }
   }
 
-  private void startAndRead() throws CannotStart, SQLException {
-    try (Home home = Home.take(folder);
-        EmbeddedDatabase database = EmbeddedDatabase.start(TestHome.PROGRAMS, home);
+  private void startAndRead() throws StartupException, SQLException {
+    try (DataDirectory home = DataDirectory.acquire(folder);
+        EmbeddedDatabase database = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home);
         Connection connection =
             DriverManager.getConnection(
                 database.owner().url(), database.owner().user(), database.owner().password());

@@ -31,7 +31,7 @@ public final class ReleasedDatabase {
     URI address = URI.create(owner.url().substring("jdbc:".length()));
     ProcessBuilder client =
         new ProcessBuilder(
-                TestHome.PROGRAMS.resolve("bin/mariadb").toString(),
+                TestDataDirectories.PROGRAMS.resolve("bin/mariadb").toString(),
                 "--no-defaults",
                 "--protocol=tcp",
                 "--skip-ssl",

@@ -12,20 +12,20 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.candour.api.json.Codes;
+import org.candour.api.json.WireCodes;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Who;
-import org.candour.casework.record.Refused;
-import org.candour.casework.request.Policies;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.record.RefusedCommandView;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.StoredEntry;
-import org.candour.config.published.PublishedPolicies;
-import org.candour.deploy.settings.Home;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.persistence.OpenStore;
-import org.candour.persistence.RecordCheck;
+import org.candour.config.published.YamlPolicyTexts;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.persistence.AuditTrailCheckCommand;
+import org.candour.persistence.CloseableStore;
 import org.candour.persistence.Schema;
-import org.candour.persistence.Stores;
+import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.AfterAll;
@@ -54,24 +54,25 @@ class ReleasedDatabaseTest {
           "mk-together", "grace-adeyemi",
           "stockport", "fiona-grant");
 
-  private static Home home;
+  private static DataDirectory home;
   private static EmbeddedDatabase database;
-  private static OpenStore store;
+  private static CloseableStore store;
   private static Casework casework;
 
   /** The entries of a case and the status of each step, by review type. */
-  private record Held(List<String> kinds, String hash, Map<String, Map<String, String>> reviews) {}
+  private record CaseSnapshot(
+      List<String> kinds, String hash, Map<String, Map<String, String>> reviews) {}
 
   @BeforeAll
   static void open() throws Exception {
-    home = Home.take(TestHome.fresh());
-    database = EmbeddedDatabase.start(TestHome.PROGRAMS, home);
+    home = DataDirectory.acquire(TestDataDirectories.fresh());
+    database = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home);
     DatabaseLogin owner = database.owner();
     DatabaseLogin runtime = database.runtime();
     ReleasedDatabase.load(owner);
     Schema.bringUp(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
-    store = Stores.open(runtime.url(), runtime.user(), runtime.password(), 1);
-    casework = new Casework(store, new Policies(new PublishedPolicies()), () -> THAT_DAY);
+    store = StandaloneStoreFactory.open(runtime.url(), runtime.user(), runtime.password(), 1);
+    casework = new Casework(store, new ReferenceDataCache(new YamlPolicyTexts()), () -> THAT_DAY);
   }
 
   @AfterAll
@@ -86,16 +87,19 @@ class ReleasedDatabaseTest {
         new ObjectMapper().readTree(ReleasedDatabase.FOLDER.resolve("cases.json").toFile());
     return all.properties().stream()
         .flatMap(
-            p ->
-                p.getValue().properties().stream()
-                    .map(c -> Arguments.of(p.getKey(), c.getKey(), then(c.getValue()))));
+            partnership ->
+                partnership.getValue().properties().stream()
+                    .map(
+                        c ->
+                            Arguments.of(
+                                partnership.getKey(), c.getKey(), expected(c.getValue()))));
   }
 
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("cases")
-  void has_every_entry_of_each_case_and_each_step_stands_as_it_did(
-      String partnership, String reference, Held then) {
-    assertEquals(then, now(new PartnershipId(partnership), reference));
+  void has_every_entry_of_each_case_and_each_step_keeps_its_status(
+      String partnership, String reference, CaseSnapshot then) {
+    assertEquals(then, actual(new PartnershipId(partnership), reference));
   }
 
   @Test
@@ -104,22 +108,24 @@ class ReleasedDatabaseTest {
         TEAM.keySet().stream()
             .map(PartnershipId::new)
             .mapToLong(
-                p ->
+                partnership ->
                     store
-                        .inTransaction(tx -> tx.cases().received(p, Instant.EPOCH, THAT_DAY))
+                        .inTransaction(
+                            tx -> tx.cases().received(partnership, Instant.EPOCH, THAT_DAY))
                         .size())
             .sum();
     assertEquals(cases().count(), cases);
   }
 
   @Test
-  void shows_what_was_refused_before_there_was_a_chain_of_it() {
-    Who team = new Who(new PartnershipId("mk-together"), new PersonId("grace-adeyemi"));
-    List<Refused> all = casework.record().refusals(team, 1).orElseThrow().rows();
-    Refused one = all.get(all.size() - 1);
-    assertEquals("Refer a case", one.wanted());
-    assertEquals("MK-F-10", one.rules().get(0).id());
-    assertTrue(one.rules().get(0).stated().isPresent());
+  void shows_refusals_that_predate_the_refusal_chain() {
+    TenantUser team =
+        new TenantUser(new PartnershipId("mk-together"), new PersonId("grace-adeyemi"));
+    List<RefusedCommandView> all = casework.record().refusals(team, 1).orElseThrow().rows();
+    RefusedCommandView view = all.get(all.size() - 1);
+    assertEquals("Refer a case", view.wanted());
+    assertEquals("MK-F-10", view.rules().get(0).id());
+    assertTrue(view.rules().get(0).stated().isPresent());
   }
 
   @Test
@@ -127,7 +133,7 @@ class ReleasedDatabaseTest {
     DatabaseLogin runtime = database.runtime();
     assertEquals(
         "0",
-        RecordCheck.run(
+        AuditTrailCheckCommand.run(
             runtime.url(),
             runtime.user(),
             runtime.password(),
@@ -135,7 +141,7 @@ class ReleasedDatabaseTest {
             ReleasedDatabase.FOLDER.resolve("heads").toString()));
   }
 
-  private static Held then(JsonNode known) {
+  private static CaseSnapshot expected(JsonNode known) {
     Map<String, Map<String, String>> reviews = new TreeMap<>();
     for (JsonNode review : known.get("reviews")) {
       Map<String, String> steps = new TreeMap<>();
@@ -146,24 +152,25 @@ class ReleasedDatabaseTest {
         StreamSupport.stream(known.get("kinds").spliterator(), false)
             .map(JsonNode::asText)
             .toList();
-    return new Held(kinds, known.get("hash").asText(), reviews);
+    return new CaseSnapshot(kinds, known.get("hash").asText(), reviews);
   }
 
-  private static Held now(PartnershipId p, String reference) {
+  private static CaseSnapshot actual(PartnershipId partnership, String reference) {
     CaseView seen =
         casework
             .cases()
-            .view(new Who(p, new PersonId(TEAM.get(p.value()))), reference)
+            .view(
+                new TenantUser(partnership, new PersonId(TEAM.get(partnership.value()))), reference)
             .orElseThrow();
-    List<StoredEntry> entries = store.inTransaction(tx -> tx.journals().of(p, seen.id()));
+    List<StoredEntry> entries = store.inTransaction(tx -> tx.journals().of(partnership, seen.id()));
     assertEquals(entries.size(), seen.history().size());
     Map<String, Map<String, String>> reviews = new TreeMap<>();
-    for (ReviewStanding review : seen.assessment().reviews()) {
+    for (ReviewStatus review : seen.assessment().reviews()) {
       Map<String, String> steps = new TreeMap<>();
-      review.steps().forEach(s -> steps.put(s.step().id(), Codes.of(s.state())));
+      review.steps().forEach(s -> steps.put(s.step().id(), WireCodes.of(s.state())));
       reviews.put(review.type().id(), steps);
     }
-    return new Held(
+    return new CaseSnapshot(
         entries.stream().map(StoredEntry::kind).toList(),
         entries.get(entries.size() - 1).hash().hex(),
         reviews);

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.body.Body;
 import org.candour.body.Seat;
-import org.candour.config.Catalogue;
-import org.candour.deploy.opening.Holder;
+import org.candour.config.BundledFrameworks;
+import org.candour.deploy.opening.InitialAppointment;
 import org.candour.framework.Framework;
 import org.candour.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
@@ -21,19 +21,19 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The demo users")
 class PeopleTest {
   @Test
-  void hold_only_what_the_framework_of_their_partnership_has() {
+  void have_only_roles_that_their_framework_defines() {
     List<String> strangers = new ArrayList<>();
-    for (Invented one : Invented.all()) {
-      Framework framework = Catalogue.framework(one.partnership());
-      assertFalse(one.holds().isEmpty(), one.name());
-      one.holds().stream()
+    for (DemoUser demoUser : DemoUser.all()) {
+      Framework framework = BundledFrameworks.framework(demoUser.partnership());
+      assertFalse(demoUser.holds().isEmpty(), demoUser.name());
+      demoUser.holds().stream()
           .filter(h -> !fits(h, framework))
-          .forEach(h -> strangers.add(one.name() + ": " + h.holding().orElse("")));
+          .forEach(h -> strangers.add(demoUser.name() + ": " + h.holding().orElse("")));
     }
     assertEquals(List.of(), strangers);
   }
 
-  private static boolean fits(Holder holder, Framework framework) {
+  private static boolean fits(InitialAppointment holder, Framework framework) {
     String held = holder.holding().orElse("");
     boolean known =
         holder.kind().equals("post")
@@ -48,11 +48,11 @@ class PeopleTest {
   }
 
   @Test
-  void include_somebody_who_runs_each_partnership() {
-    for (PartnershipId partnership : Catalogue.partnerships()) {
-      Set<String> run = Catalogue.framework(partnership).running();
+  void include_a_business_unit_member_for_each_partnership() {
+    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
+      Set<String> run = BundledFrameworks.framework(partnership).running();
       assertTrue(
-          Invented.all().stream()
+          DemoUser.all().stream()
               .filter(i -> i.partnership().equals(partnership))
               .flatMap(i -> i.holds().stream())
               .anyMatch(h -> h.holding().filter(run::contains).isPresent()),
@@ -63,20 +63,20 @@ class PeopleTest {
   @Test
   void sit_in_every_body_that_reviews_children_and_adults_alike() {
     PartnershipId both = new PartnershipId("dudley");
-    List<Holder> held =
-        Invented.all().stream()
+    List<InitialAppointment> held =
+        DemoUser.all().stream()
             .filter(i -> i.partnership().equals(both))
             .flatMap(i -> i.holds().stream())
             .toList();
     List<String> empty = new ArrayList<>();
-    Catalogue.framework(both).bodies().values().stream()
+    BundledFrameworks.framework(both).bodies().values().stream()
         .map(c -> c.body())
         .filter(b -> b.seats().stream().noneMatch(s -> sits(held, b, s)))
         .forEach(b -> empty.add(b.name()));
     assertEquals(List.of(), empty);
   }
 
-  private static boolean sits(List<Holder> held, Body body, Seat seat) {
+  private static boolean sits(List<InitialAppointment> held, Body body, Seat seat) {
     return held.stream()
         .anyMatch(
             h ->
@@ -89,17 +89,17 @@ class PeopleTest {
   @Test
   void have_one_name_each() {
     Set<String> names =
-        Invented.all().stream()
+        DemoUser.all().stream()
             .map(i -> i.person() + " " + i.name())
             .collect(Collectors.toCollection(TreeSet::new));
-    long people = Invented.all().stream().map(Invented::person).distinct().count();
+    long people = DemoUser.all().stream().map(DemoUser::person).distinct().count();
     assertEquals(people, names.size());
   }
 
   @Test
   void have_three_cases_or_more_in_each_partnership() {
-    for (PartnershipId partnership : Catalogue.partnerships()) {
-      assertTrue(Data.read(partnership.value()).size() >= 3, partnership.value());
+    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
+      assertTrue(DemoDataFiles.read(partnership.value()).size() >= 3, partnership.value());
     }
   }
 }

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Hostile input")
-class AttacksIT extends AtTheEdge {
-  private static final Routes PAGES = Routes.of(new WebApplication(), "");
-  private static final Routes API = Routes.of(new ApiApplication(), "/api");
+class AttacksIT extends AbstractHttpTestCase {
+  private static final DiscoveredRoutes PAGES = DiscoveredRoutes.of(new WebApplication(), "");
+  private static final DiscoveredRoutes API = DiscoveredRoutes.of(new ApiApplication(), "/api");
 
   /** Text that a template engine or a browser would interpret, in its JSON form. */
   private static final String HOSTILE =
@@ -52,22 +52,22 @@ class AttacksIT extends AtTheEdge {
 
   @Test
   void every_form_is_refused_without_its_token_and_with_another() {
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     team.get("/p/mk-together/facts");
     team.get("/sign-in");
-    List<Routes.Route> forms = PAGES.by("POST").toList();
+    List<DiscoveredRoutes.Route> forms = PAGES.by("POST").toList();
     assertTrue(forms.size() >= 15, forms::toString);
-    for (Routes.Route form : forms) {
+    for (DiscoveredRoutes.Route form : forms) {
       String path = form.with(anything());
       for (String body : List.of("", "a=b", "csrf=", "csrf=" + "0".repeat(48), "csrf=x&csrf=y")) {
         assertPage(403, sent(team, path, body), form);
       }
-      assertPage(403, sent(new Caller(address()), path, "csrf=" + team.token()), form);
+      assertPage(403, sent(new RawHttpUser(baseUrl()), path, "csrf=" + team.token()), form);
     }
   }
 
   /** Posts a form, as multipart if the endpoint accepts nothing else. */
-  private static Raw sent(Caller caller, String path, String body) {
+  private static Raw sent(RawHttpUser caller, String path, String body) {
     Raw plain = caller.postBody(path, body);
     return plain.status() == 415
         ? caller.send(
@@ -80,7 +80,7 @@ class AttacksIT extends AtTheEdge {
   }
 
   /** An unauthenticated user is redirected to sign in first, if the route requires sign-in. */
-  private static void assertPage(int status, Raw answer, Routes.Route form) {
+  private static void assertPage(int status, Raw answer, DiscoveredRoutes.Route form) {
     assertTrue(answer.status() == status || answer.status() == 303, () -> form + "\n" + answer);
     assertFalse(answer.header("Set-Cookie").orElse("").startsWith("candour="), answer::toString);
   }
@@ -127,8 +127,8 @@ class AttacksIT extends AtTheEdge {
   // --- mass assignment ---
 
   @Test
-  void a_tenant_role_or_status_that_is_posted_is_refused_by_the_interface() {
-    Caller team = team();
+  void a_tenant_role_or_status_that_is_posted_is_refused_by_the_rest_api() {
+    RawHttpUser team = businessUnit();
     for (String field : List.of("partnership", "tenant", "role", "status", "person", "recorded")) {
       Raw answer =
           team.api(
@@ -146,7 +146,7 @@ class AttacksIT extends AtTheEdge {
 
   @Test
   void a_tenant_role_or_status_that_is_posted_to_a_page_is_ignored() {
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     String form = "/p/mk-together/refer/child-rapid-review";
     team.get(form);
     Raw made =
@@ -184,9 +184,10 @@ class AttacksIT extends AtTheEdge {
     String journal = team.api("GET", MK + "/cases/" + last(at) + "/journal", "").body();
     assertTrue(journal.contains("grace-adeyemi"), journal);
     assertFalse(journal.contains("imran-qureshi") || journal.contains("2020-01-01"), journal);
-    Caller dudley = Caller.signedIn(address(), "angela-dunn");
-    assertEquals(404, dudley.api("GET", Decided.DUDLEY + "/cases/" + last(at), "").status(), at);
-    Caller scrutineer = Caller.signedIn(address(), "imran-qureshi");
+    RawHttpUser dudley = RawHttpUser.signedIn(baseUrl(), "angela-dunn");
+    assertEquals(
+        404, dudley.api("GET", DecidedCasePages.DUDLEY + "/cases/" + last(at), "").status(), at);
+    RawHttpUser scrutineer = RawHttpUser.signedIn(baseUrl(), "imran-qureshi");
     scrutineer.get(at + "/facts");
     Raw refused =
         scrutineer.post(at + "/facts", "fact-improvements", "yes", "role", "business-unit");
@@ -197,8 +198,8 @@ class AttacksIT extends AtTheEdge {
 
   @Test
   void script_and_template_in_what_is_recorded_is_shown_as_the_text_it_is() {
-    Caller dudley = Caller.signedIn(address(), "angela-dunn");
-    Decided decided = Decided.in(dudley, HOSTILE);
+    RawHttpUser dudley = RawHttpUser.signedIn(baseUrl(), "angela-dunn");
+    DecidedCasePages decided = DecidedCasePages.in(dudley, HOSTILE);
     fillsFactsOf(dudley, decided.aCase());
     int shown = 0;
     for (String page :
@@ -223,9 +224,10 @@ class AttacksIT extends AtTheEdge {
   }
 
   /** Fills in every fact that accepts text. */
-  private static void fillsFactsOf(Caller caller, String aCase) {
+  private static void fillsFactsOf(RawHttpUser caller, String aCase) {
     List<String> fields = new ArrayList<>();
-    words(caller.get(aCase + "/facts")).forEach(name -> fields.addAll(List.of(name, PLAIN)));
+    textFieldNames(caller.get(aCase + "/facts"))
+        .forEach(name -> fields.addAll(List.of(name, PLAIN)));
     Raw answer = caller.post(aCase + "/facts", fields.toArray(String[]::new));
     assertTrue(answer.status() == 303 || answer.status() == 422, answer::toString);
     harmless(answer, aCase + "/facts");
@@ -233,7 +235,7 @@ class AttacksIT extends AtTheEdge {
 
   @Test
   void script_and_template_in_a_form_that_is_refused_is_shown_as_the_text_it_is() {
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     String aCase = refer(team, "A test.");
     String item = itemOf(team, aCase);
     for (String form :
@@ -247,7 +249,7 @@ class AttacksIT extends AtTheEdge {
             item,
             item + "/disagree")) {
       List<String> fields = new ArrayList<>(List.of("basis", PLAIN, "why", PLAIN, "stage", "send"));
-      for (String name : named(team.get(form))) {
+      for (String name : fieldNames(team.get(form))) {
         fields.addAll(List.of(name, PLAIN));
       }
       Raw answer = team.post(form, fields.toArray(String[]::new));
@@ -257,8 +259,8 @@ class AttacksIT extends AtTheEdge {
   }
 
   @Test
-  void script_in_an_address_is_never_shown_as_script() {
-    Caller team = team();
+  void script_in_a_url_is_never_shown_as_script() {
+    RawHttpUser team = businessUnit();
     String script = URLEncoder.encode("\"><script>alert(1)</script>", StandardCharsets.UTF_8);
     for (String page :
         List.of(
@@ -274,19 +276,19 @@ class AttacksIT extends AtTheEdge {
   }
 
   /** Returns the names of all form fields. */
-  private static Set<String> named(Raw page) {
-    return named(page, "<(?:input|textarea|select)[^>]* name=\"([^\"]+)\"");
+  private static Set<String> fieldNames(Raw page) {
+    return fieldNames(page, "<(?:input|textarea|select)[^>]* name=\"([^\"]+)\"");
   }
 
   /** Returns the names of the text fields. */
-  private static Set<String> words(Raw page) {
-    Set<String> names = named(page, "<textarea[^>]* name=\"([^\"]+)\"");
-    names.addAll(named(page, "<input[^>]* name=\"([^\"]+)\" type=\"text\""));
+  private static Set<String> textFieldNames(Raw page) {
+    Set<String> names = fieldNames(page, "<textarea[^>]* name=\"([^\"]+)\"");
+    names.addAll(fieldNames(page, "<input[^>]* name=\"([^\"]+)\" type=\"text\""));
     names.removeIf(name -> name.matches(".*-(day|month|year|time)"));
     return names;
   }
 
-  private static Set<String> named(Raw page, String pattern) {
+  private static Set<String> fieldNames(Raw page, String pattern) {
     Set<String> names = new TreeSet<>();
     Matcher field = Pattern.compile(pattern).matcher(page.body());
     while (field.find()) {
@@ -308,8 +310,8 @@ class AttacksIT extends AtTheEdge {
   // --- SQL injection ---
 
   @Test
-  void sql_in_every_parameter_of_every_address_finds_and_breaks_nothing() {
-    Caller team = team();
+  void sql_in_every_parameter_of_every_endpoint_finds_and_breaks_nothing() {
+    RawHttpUser team = businessUnit();
     String aCase = refer(team, "A test.");
     String item = itemOf(team, refer(team, "A test."));
     Map<String, String> parts = new HashMap<>(anything());
@@ -325,10 +327,10 @@ class AttacksIT extends AtTheEdge {
             "meeting", at[5],
             "item", at[7],
             "place", "2"));
-    List<Routes.Route> routes =
+    List<DiscoveredRoutes.Route> routes =
         Stream.concat(PAGES.by("GET"), API.by("GET")).filter(r -> !r.query().isEmpty()).toList();
     assertTrue(routes.size() >= 8, routes::toString);
-    for (Routes.Route route : routes) {
+    for (DiscoveredRoutes.Route route : routes) {
       for (String parameter : route.query()) {
         for (String sql : SQL) {
           assertSilent(team, route.with(parts), parameter, sql);
@@ -337,7 +339,7 @@ class AttacksIT extends AtTheEdge {
     }
   }
 
-  private static void assertSilent(Caller team, String path, String parameter, String sql) {
+  private static void assertSilent(RawHttpUser team, String path, String parameter, String sql) {
     String address = path + "?" + parameter + "=" + URLEncoder.encode(sql, StandardCharsets.UTF_8);
     Raw answer =
         path.startsWith("/api/")
@@ -354,8 +356,8 @@ class AttacksIT extends AtTheEdge {
   }
 
   @Test
-  void sql_in_the_path_is_a_name_that_nothing_has() {
-    Caller team = team();
+  void sql_in_the_path_is_just_an_unknown_id() {
+    RawHttpUser team = businessUnit();
     for (String sql : SQL.subList(0, 3)) {
       String name = URLEncoder.encode(sql, StandardCharsets.UTF_8).replace("+", "%20");
       for (String path :
@@ -371,8 +373,8 @@ class AttacksIT extends AtTheEdge {
   // --- rate limits ---
 
   @Test
-  void what_takes_a_lot_is_refused_when_it_is_asked_too_often() {
-    Caller stockport = Caller.signedIn(address(), "fiona-grant");
+  void expensive_requests_are_rate_limited() {
+    RawHttpUser stockport = RawHttpUser.signedIn(baseUrl(), "fiona-grant");
     Raw last = trial(stockport);
     for (int i = 0; i < 12 && last.status() != 429; i++) {
       last = trial(stockport);
@@ -380,16 +382,16 @@ class AttacksIT extends AtTheEdge {
     assertEquals(429, last.status(), last::toString);
     assertTrue(Integer.parseInt(last.header("Retry-After").orElse("0")) > 0, last::toString);
     assertTrue(last.body().contains("/api/problems/too-often"), last::toString);
-    assertEquals(200, trial(Caller.signedIn(address(), "diane-whitlock"), "kent").status());
+    assertEquals(200, trial(RawHttpUser.signedIn(baseUrl(), "diane-whitlock"), "kent").status());
   }
 
-  private static Raw trial(Caller stockport) {
+  private static Raw trial(RawHttpUser stockport) {
     return trial(stockport, "stockport");
   }
 
-  private static Raw trial(Caller who, String partnership) {
+  private static Raw trial(RawHttpUser who, String partnership) {
     return Raw.send(
-        address(),
+        baseUrl(),
         "POST /api/partnerships/"
             + partnership
             + "/frameworks/trial HTTP/1.1\nContent-Type: application/yaml\nAuthorization: Bearer "
@@ -400,13 +402,14 @@ class AttacksIT extends AtTheEdge {
   // --- personal data in the logs ---
 
   @Test
-  void nothing_that_anybody_wrote_of_a_person_is_in_the_log() {
+  void no_submitted_personal_data_is_in_the_log() {
     String marked = "Zerubbabel Quillfeather";
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     String aCase = refer(team, marked);
     String item = itemOf(team, aCase);
     String entries = MK + "/cases/" + last(aCase) + "/entries";
-    Decided decided = Decided.in(Caller.signedIn(address(), "angela-dunn"), marked);
+    DecidedCasePages decided =
+        DecidedCasePages.in(RawHttpUser.signedIn(baseUrl(), "angela-dunn"), marked);
     team.get(item);
     List.of(
             team.post(item + "/disagree", "reason", marked),

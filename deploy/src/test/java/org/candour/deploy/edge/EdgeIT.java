@@ -21,13 +21,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The service's HTTP boundary")
-class EdgeIT extends AtTheEdge {
+class EdgeIT extends AbstractHttpTestCase {
   private static final String EVIL = "evil.example";
 
   // --- the application server's own endpoints ---
 
   @Test
-  void figures_and_a_description_of_the_server_are_served_to_nobody() {
+  void the_servers_own_metrics_and_openapi_endpoints_are_not_served() {
     for (String path :
         new String[] {"/metrics", "/metrics/base", "/openapi", "/openapi/", "/openapi.json"}) {
       Raw answer = raw("GET " + path + " HTTP/1.1");
@@ -45,7 +45,7 @@ class EdgeIT extends AtTheEdge {
     Map<String, Set<String>> checks =
         Map.of("/health", ready, "/health/live", Set.of(""), "/health/ready", ready);
     checks.forEach(
-        (path, its) -> {
+        (path, expected) -> {
           Raw answer = raw("GET " + path + " HTTP/1.1");
           assertEquals(200, answer.status(), path);
           String all = answer.body().strip();
@@ -53,7 +53,7 @@ class EdgeIT extends AtTheEdge {
           assertTrue(all.startsWith(begins) && all.endsWith("]}"), all);
           String[] each =
               all.substring(begins.length(), all.length() - 2).split(",(?=\\{\"name)", -1);
-          assertEquals(its, Set.of(each), path);
+          assertEquals(expected, Set.of(each), path);
         });
   }
 
@@ -81,10 +81,10 @@ class EdgeIT extends AtTheEdge {
       })
   void below_api_it_is_answered_with_a_problem(
       String method, String path, String header, int status) {
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     Raw answer =
         Raw.send(
-            address(),
+            baseUrl(),
             method
                 + " "
                 + path
@@ -112,7 +112,7 @@ class EdgeIT extends AtTheEdge {
       })
   void elsewhere_it_is_answered_with_a_page(String method, String path, String header, int status) {
     Raw answer =
-        team()
+        businessUnit()
             .send(
                 method + " " + path + " HTTP/1.1\n" + header,
                 method.equals("POST") ? "csrf=%zz" : "");
@@ -121,20 +121,20 @@ class EdgeIT extends AtTheEdge {
 
   @ParameterizedTest
   @ValueSource(strings = {"a=%z", "a=%", "a=%00", "a=%ff", "a=%ed%a0%80", "%0"})
-  void a_form_that_cannot_be_read_or_kept_is_refused_before_anybody_reads_it(String body) {
-    assertPage(400, team().postBody("/p/mk-together/refer/child-rapid-review", body));
+  void a_malformed_or_unstorable_form_is_refused_before_it_is_processed(String body) {
+    assertPage(400, businessUnit().postBody("/p/mk-together/refer/child-rapid-review", body));
   }
 
   @Test
-  void a_wish_for_a_language_that_cannot_be_read_is_no_matter() {
+  void a_malformed_accept_language_header_is_ignored() {
     assertEquals(200, raw("GET /sign-in HTTP/1.1\nAccept-Language: ;;;").status());
-    Raw api = team().api("GET", "/partnerships", "", "Accept-Language", ";;;");
+    Raw api = businessUnit().api("GET", "/partnerships", "", "Accept-Language", ";;;");
     assertEquals(200, api.status(), api::toString);
   }
 
   @Test
-  void no_description_of_the_addresses_is_given_away() {
-    Caller team = team();
+  void no_generated_listing_of_the_endpoints_is_exposed() {
+    RawHttpUser team = businessUnit();
     for (Raw answer :
         List.of(
             team.api("OPTIONS", "/partnerships", "", "Accept", "application/vnd.sun.wadl+xml"),
@@ -144,7 +144,7 @@ class EdgeIT extends AtTheEdge {
   }
 
   @Test
-  void nobody_is_told_back_what_they_sent() {
+  void request_input_is_never_echoed() {
     for (String path : new String[] {"/", "/sign-in", "/api/openapi"}) {
       Raw answer = raw("TRACE " + path + " HTTP/1.1\nX-Mine: told-back");
       assertEquals(405, answer.status(), answer::toString);
@@ -162,7 +162,7 @@ class EdgeIT extends AtTheEdge {
         "/../x",
         "/api/%c0%ae"
       })
-  void an_address_that_leads_out_of_the_service_leads_nowhere(String path) {
+  void a_path_traversal_is_rejected(String path) {
     Raw answer = raw("GET " + path + " HTTP/1.1");
     assertEquals(400, answer.status(), answer::toString);
     assertEquals("", answer.body());
@@ -189,18 +189,19 @@ class EdgeIT extends AtTheEdge {
   // --- size limits ---
 
   @Test
-  void a_form_takes_what_its_address_takes_and_no_more() {
+  void a_form_is_limited_to_the_size_its_endpoint_allows() {
     String text = "a=" + "x".repeat(100 * 1024);
-    Raw answer = team().postBody("/sign-in", text);
+    Raw answer = businessUnit().postBody("/sign-in", text);
     assertPage(413, answer);
     assertTrue(answer.body().contains("Nothing was saved"), answer::toString);
-    assertPage(422, team().post("/p/mk-together/refer/child-rapid-review", "a", text));
+    assertPage(422, businessUnit().post("/p/mk-together/refer/child-rapid-review", "a", text));
     String more = "x".repeat(800 * 1024);
-    assertPage(413, team().postBody("/p/mk-together/refer/child-rapid-review", more));
+    assertPage(413, businessUnit().postBody("/p/mk-together/refer/child-rapid-review", more));
   }
 
   /** Sends only the beginning of a multipart form. */
-  private static Raw begun(Caller caller, String aCase, String head, String... fields) {
+  private static Raw sendTruncatedUpload(
+      RawHttpUser caller, String aCase, String head, String... fields) {
     String part = "--x\r\nContent-Disposition: form-data; name=\"";
     StringBuilder body = new StringBuilder();
     for (int i = 0; i < fields.length; i += 2) {
@@ -213,30 +214,30 @@ class EdgeIT extends AtTheEdge {
 
   @Test
   void files_that_are_too_large_together_are_answered_with_a_page_that_can_be_used() {
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     String aCase = refer(team, "There is a film of it.");
     String length = "\nContent-Length: " + (5L << 30);
     team.get(aCase + "/files");
     String to = "review-1/referral";
-    Raw answer = begun(team, aCase, length, "csrf", team.token(), "to", to);
+    Raw answer = sendTruncatedUpload(team, aCase, length, "csrf", team.token(), "to", to);
     assertSays(422, "Together these files are larger than 4 GB", answer);
     assertFalse(answer.body().contains("name=\"csrf\" value=\"\""), answer::toString);
     assertTrue(answer.body().contains("value=\"" + to + "\" selected"), answer::toString);
   }
 
   @Test
-  void files_that_break_off_after_signing_out_are_said_to_be_lost() {
-    Caller team = team();
+  void files_truncated_after_signing_out_are_reported_as_lost() {
+    RawHttpUser team = businessUnit();
     String aCase = refer(team, "A test.");
     team.get(aCase);
     assertEquals(303, team.post("/sign-out").status());
-    Raw answer = begun(team, aCase, "", "csrf", team.token());
+    Raw answer = sendTruncatedUpload(team, aCase, "", "csrf", team.token());
     assertEquals(Optional.of("/session-ended?form=lost"), answer.header("Location"));
   }
 
   @Test
   void a_reason_in_ones_own_words_is_as_long_as_a_narrative() {
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     String case1 = refer(team, "A test.");
     team.get(case1);
     Raw answer = team.post(case1 + "/facts", "fact-improvements", "yes", "why", "x".repeat(20_001));
@@ -247,8 +248,8 @@ class EdgeIT extends AtTheEdge {
   // --- invalid values ---
 
   @Test
-  void an_answer_that_is_none_is_refused_at_its_field() {
-    Caller team = team();
+  void an_invalid_answer_is_refused_at_its_field() {
+    RawHttpUser team = businessUnit();
     String at = refer(team, "A test.");
     team.get(at + "/facts");
     assertSays(422, "takes yes, no or not known", team.post(at + "/facts", "fact-died", "perhaps"));
@@ -260,8 +261,8 @@ class EdgeIT extends AtTheEdge {
   }
 
   @Test
-  void what_rests_on_what_was_seen_says_what_that_was() {
-    Caller team = team();
+  void an_act_with_optimistic_locking_must_send_its_version() {
+    RawHttpUser team = businessUnit();
     String at = refer(team, "A test.");
     String correct = at + "/history/2/correct";
     Raw seen = team.get(correct + "?field=seriously-harmed");
@@ -282,7 +283,7 @@ class EdgeIT extends AtTheEdge {
 
   @Test
   void a_case_is_not_known_in_the_future_and_a_meeting_needs_a_framework() {
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     String reference = refer(team, "A test.").replaceAll(".*/", "");
     Raw future =
         team.api("GET", "/partnerships/mk-together/cases/" + reference + "?knownAt=2149-01-01", "");
@@ -304,8 +305,8 @@ class EdgeIT extends AtTheEdge {
   }
 
   @Test
-  void the_scheme_of_a_token_may_be_written_in_small_letters() {
-    String token = team().bearer();
+  void the_bearer_scheme_may_be_lower_case() {
+    String token = businessUnit().bearer();
     for (String scheme : new String[] {"bearer ", "BEARER ", "Bearer  "}) {
       Raw answer = raw("GET /api/partnerships HTTP/1.1\nAuthorization: " + scheme + token);
       assertEquals(200, answer.status(), scheme);
@@ -319,9 +320,10 @@ class EdgeIT extends AtTheEdge {
   // --- logging of rejected requests ---
 
   @Test
-  void what_is_turned_away_leaves_a_line_that_says_neither_who_nor_what() {
+  void a_rejected_request_is_logged_without_its_user_or_content() {
     String sent = "Walter-Winterbottom-" + System.nanoTime();
-    assertEquals(403, team().postBody("/p/mk-together/refer/" + sent, "csrf=" + sent).status());
+    assertEquals(
+        403, businessUnit().postBody("/p/mk-together/refer/" + sent, "csrf=" + sent).status());
     assertEquals(
         401, raw("GET /api/partnerships HTTP/1.1\nAuthorization: Bearer " + sent).status());
     String log = log();
@@ -333,23 +335,23 @@ class EdgeIT extends AtTheEdge {
   // --- redirects ---
 
   @Test
-  void where_to_go_on_to_is_a_path_whatever_host_the_request_claims() {
+  void a_redirect_is_a_path_whatever_host_the_request_claims() {
     for (String path : new String[] {"/", "/p/mk-together/work", "/p/mk-together/cases"}) {
       Raw answer = raw("GET " + path + " HTTP/1.1\nHost: " + EVIL);
       assertEquals(303, answer.status(), answer::toString);
       assertTrue(answer.header("Location").orElse("").startsWith("/sign-in"), answer::toString);
     }
     Raw signedIn =
-        team().postBody("/sign-out", "csrf=none", "Host", EVIL, "X-Forwarded-Host", EVIL);
+        businessUnit().postBody("/sign-out", "csrf=none", "Host", EVIL, "X-Forwarded-Host", EVIL);
     assertTrue(!signedIn.toString().contains(EVIL), signedIn::toString);
-    Raw front = team().get("/", "Host", EVIL);
+    Raw front = businessUnit().get("/", "Host", EVIL);
     assertEquals(Optional.of("/p/mk-together/work"), front.header("Location"));
   }
 
   @Test
-  void what_was_made_is_at_a_path_below_the_address_it_was_sent_to() {
+  void a_created_resource_is_at_a_path_below_the_request_url() {
     Raw made =
-        team()
+        businessUnit()
             .api(
                 "POST",
                 "/partnerships/mk-together/bodies/lcrp/meetings",
@@ -367,16 +369,17 @@ class EdgeIT extends AtTheEdge {
   // --- later corrections ---
 
   @Test
-  void a_case_is_told_when_it_is_said_later_how_somebody_attended_its_decision() {
-    Caller dudley = Caller.signedIn(address(), "angela-dunn");
-    Decided decided = Decided.in(dudley, "x");
+  void a_case_is_updated_when_attendance_at_its_decision_is_corrected() {
+    RawHttpUser dudley = RawHttpUser.signedIn(baseUrl(), "angela-dunn");
+    DecidedCasePages decided = DecidedCasePages.in(dudley, "x");
     String page = decided.meeting();
     dudley.get(page);
     Raw saved = dudley.post(page + "/attendance", "basis", "report", "where-marie-lennox", "room");
     assertEquals(303, saved.status(), saved::toString);
     String journal =
         dudley
-            .api("GET", Decided.DUDLEY + "/cases/" + last(decided.aCase()) + "/journal", "")
+            .api(
+                "GET", DecidedCasePages.DUDLEY + "/cases/" + last(decided.aCase()) + "/journal", "")
             .body();
     assertTrue(journal.contains("\"kind\":\"attendance-corrected\""), journal);
   }

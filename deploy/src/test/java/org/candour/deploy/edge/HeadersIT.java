@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Every response")
-class HeadersIT extends AtTheEdge {
+class HeadersIT extends AbstractHttpTestCase {
   private static final Map<String, String> ALWAYS =
       Map.of(
           "Content-Security-Policy",
@@ -64,15 +64,15 @@ class HeadersIT extends AtTheEdge {
         "OPTIONS /api/openapi",
         "GET /api/problems/refused"
       })
-  void carries_the_headers_that_keep_a_browser_safe(String request) {
+  void carries_the_security_headers(String request) {
     assertSafe(raw(request + " HTTP/1.1"));
     assertSafe(raw(request + " HTTP/1.1\nAccept: ;q=x"));
-    assertSafe(team().send(request + " HTTP/1.1", ""));
+    assertSafe(businessUnit().send(request + " HTTP/1.1", ""));
   }
 
   @Test
   void carries_them_when_a_form_or_a_body_is_refused_too() {
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     assertSafe(team.postBody("/sign-in", "x".repeat(70_000)));
     assertSafe(team.postBody("/sign-in", "a=%zz"));
     assertSafe(team.postBody("/sign-in", "a=b"));
@@ -82,11 +82,11 @@ class HeadersIT extends AtTheEdge {
   }
 
   @Test
-  void has_the_browser_forget_what_it_kept_when_somebody_signs_out() {
-    Raw answer = team().post("/sign-out");
+  void clears_site_data_on_sign_out() {
+    Raw answer = businessUnit().post("/sign-out");
     assertSafe(answer);
     assertEquals(List.of("\"cache\", \"storage\""), answer.all("Clear-Site-Data"));
-    assertEquals(List.of(), team().get("/p/mk-together/work").all("Clear-Site-Data"));
+    assertEquals(List.of(), businessUnit().get("/p/mk-together/work").all("Clear-Site-Data"));
   }
 
   private static void assertSafe(Raw answer) {
@@ -102,8 +102,8 @@ class HeadersIT extends AtTheEdge {
 
   /** Pages run only scripts and styles that this service serves as files. */
   @Test
-  void has_no_script_style_or_handler_of_its_own_in_it() {
-    Caller team = team();
+  void has_no_inline_script_style_or_handler() {
+    RawHttpUser team = businessUnit();
     String aCase = refer(team, "A test.");
     for (String page :
         List.of("/sign-in", "/p/mk-together/work", aCase, aCase + "/timeline", aCase + "/facts")) {
@@ -116,12 +116,12 @@ class HeadersIT extends AtTheEdge {
 
   /** Fails for any library, or new version of one, that has not been vetted. */
   @Test
-  void is_made_of_libraries_that_were_looked_at() throws IOException {
+  void is_produced_only_by_vetted_libraries() throws IOException {
     Path shipped =
         Path.of(System.getProperty("candour.test.dist"), "lib", "candour", "WEB-INF", "lib");
-    TreeSet<String> there;
+    TreeSet<String> libraries;
     try (Stream<Path> jars = Files.list(shipped)) {
-      there =
+      libraries =
           jars.map(jar -> jar.getFileName().toString())
               .filter(name -> !name.endsWith("-SNAPSHOT.jar"))
               .collect(Collectors.toCollection(TreeSet::new));
@@ -134,7 +134,7 @@ class HeadersIT extends AtTheEdge {
                   .lines()
                   .filter(line -> !line.startsWith("#"))
                   .toList()),
-          there);
+          libraries);
     }
   }
 }

@@ -38,9 +38,9 @@ record Raw(int status, List<String> headers, String body) {
           .write((whole.replace("\n", "\r\n") + body).getBytes(StandardCharsets.UTF_8));
       socket.getOutputStream().flush();
       StringBuilder answer = new StringBuilder();
-      byte[] some = new byte[1 << 16];
-      for (int n = 0; n >= 0 && !isWhole(answer); n = socket.getInputStream().read(some)) {
-        answer.append(new String(some, 0, n, StandardCharsets.ISO_8859_1));
+      byte[] buffer = new byte[1 << 16];
+      for (int n = 0; n >= 0 && !isWhole(answer); n = socket.getInputStream().read(buffer)) {
+        answer.append(new String(buffer, 0, n, StandardCharsets.ISO_8859_1));
       }
       return read(answer.toString());
     } catch (IOException e) {
@@ -55,7 +55,9 @@ record Raw(int status, List<String> headers, String body) {
     }
     Raw head = read(answer.substring(0, end + 4));
     int length = answer.length() - end - 4;
-    return head.header("Content-Length").map(said -> length >= Integer.parseInt(said)).orElse(false)
+    return head.header("Content-Length")
+            .map(contentLength -> length >= Integer.parseInt(contentLength))
+            .orElse(false)
         || (head.header("Transfer-Encoding").isPresent()
             && answer.substring(end + 2).endsWith("\r\n0\r\n\r\n"));
   }

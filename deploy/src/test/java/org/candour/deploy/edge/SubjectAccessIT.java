@@ -7,14 +7,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A subject access request, over HTTP")
-class SubjectAccessIT extends AtTheEdge {
+class SubjectAccessIT extends AbstractHttpTestCase {
   private static final String PAGE = "/p/mk-together/subject-access";
   private static final String API = MK + "/subject-access";
   private static final String PERSON = "person:tom-ferris";
 
   @Test
   void leads_from_the_search_to_both_downloads() {
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     assertThat(team.get(PAGE).status()).isEqualTo(200);
     assertThat(team.post(PAGE, "names", "").body()).contains("Enter at least one name");
     assertThat(team.post(PAGE, "names", "tom ferris").body())
@@ -33,7 +33,7 @@ class SubjectAccessIT extends AtTheEdge {
     }
   }
 
-  private static Raw send(Caller team, String url, String button, String value) {
+  private static Raw send(RawHttpUser team, String url, String button, String value) {
     return team.post(
         url,
         "names",
@@ -48,7 +48,7 @@ class SubjectAccessIT extends AtTheEdge {
 
   @Test
   void is_in_the_api_and_gives_no_redacted_copy_without_names() {
-    Caller team = team();
+    RawHttpUser team = businessUnit();
     String selection =
         "{'names': ['Tom Ferris'], 'records': [{'id': '" + PERSON + "', 'include': 'whole'}]";
 
@@ -65,7 +65,7 @@ class SubjectAccessIT extends AtTheEdge {
 
   @Test
   void is_not_found_outside_the_business_unit() {
-    Caller member = Caller.signedIn(address(), "helen-marsh");
+    RawHttpUser member = RawHttpUser.signedIn(baseUrl(), "helen-marsh");
 
     assertThat(member.get(PAGE).status()).isEqualTo(404);
     assertThat(member.api("POST", API + "/search", "{'names': ['Tom Ferris']}").status())

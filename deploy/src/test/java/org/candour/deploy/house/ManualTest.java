@@ -37,12 +37,12 @@ class ManualTest {
   @Test
   void names_no_commit() throws IOException {
     assertEquals(
-        List.of(), found(page -> COMMIT.matcher(text(page)).results().map(MatchResult::group)));
+        List.of(), problems(page -> COMMIT.matcher(text(page)).results().map(MatchResult::group)));
   }
 
   @Test
   void has_no_dead_link() throws IOException {
-    assertEquals(List.of(), found(page -> links(page).filter(link -> !leads(page, link))));
+    assertEquals(List.of(), problems(page -> links(page).filter(link -> !resolves(page, link))));
   }
 
   /** Returns the links from a page to other project files. */
@@ -59,9 +59,9 @@ class ManualTest {
   }
 
   @Test
-  void leads_to_each_of_its_pages() throws IOException {
+  void links_to_each_of_its_pages() throws IOException {
     Set<Path> ledTo = new HashSet<>(Set.of(TOP.resolve("README.md").normalize()));
-    found(
+    problems(
         page -> {
           links(page)
               .map(link -> target(page, link))
@@ -71,10 +71,10 @@ class ManualTest {
         });
     assertEquals(
         List.of(),
-        found(page -> Stream.of("no page leads here").filter(said -> !ledTo.contains(page))));
+        problems(page -> Stream.of("no page leads here").filter(problem -> !ledTo.contains(page))));
   }
 
-  private static boolean leads(Path page, String link) {
+  private static boolean resolves(Path page, String link) {
     String[] parts = link.split("#", 2);
     Path to = target(page, link);
     return Files.exists(to) && (parts.length == 1 || headings(to).anyMatch(parts[1]::equals));
@@ -90,11 +90,11 @@ class ManualTest {
   }
 
   /** Returns the problems on all pages, each with its page. */
-  private static List<String> found(Function<Path, Stream<String>> wrong) throws IOException {
+  private static List<String> problems(Function<Path, Stream<String>> wrong) throws IOException {
     try (Stream<Path> files = Files.walk(TOP)) {
       return files
           .filter(file -> file.toString().endsWith(".md"))
-          .filter(file -> written(TOP.relativize(file)))
+          .filter(file -> isSourcePage(TOP.relativize(file)))
           .flatMap(page -> wrong.apply(page).map(what -> TOP.relativize(page) + ": " + what))
           .sorted()
           .toList();
@@ -102,7 +102,7 @@ class ManualTest {
   }
 
   /** Checks that a page is neither build output nor hidden. */
-  private static boolean written(Path page) {
+  private static boolean isSourcePage(Path page) {
     return Stream.of(page.toString().split("/"))
         .noneMatch(part -> part.equals("target") || part.startsWith("."));
   }

@@ -64,7 +64,7 @@ class ModulesTest {
           .importPackages("org.candour");
 
   @Test
-  void every_module_is_there_to_be_looked_at() {
+  void every_module_is_on_the_class_path() {
     for (String name : new String[] {"web", "api", "config", "deploy", "rule"}) {
       String inside = "org.candour." + name;
       assertTrue(ALL.stream().anyMatch(found -> found.getPackageName().startsWith(inside)), inside);
@@ -72,7 +72,7 @@ class ModulesTest {
   }
 
   @Test
-  void the_core_knows_no_other_module() {
+  void the_core_depends_on_no_other_module() {
     noClasses()
         .that()
         .resideInAnyPackage(CORE)
@@ -83,7 +83,7 @@ class ModulesTest {
   }
 
   @Test
-  void frameworks_know_the_core_only() {
+  void frameworks_depend_on_the_core_only() {
     noClasses()
         .that()
         .resideInAPackage(CONFIG)
@@ -94,7 +94,7 @@ class ModulesTest {
   }
 
   @Test
-  void pages_and_interface_do_not_know_each_other() {
+  void web_and_api_do_not_depend_on_each_other() {
     noClasses()
         .that()
         .resideInAPackage(WEB)
@@ -112,7 +112,7 @@ class ModulesTest {
   }
 
   @Test
-  void the_pages_and_the_interface_reach_rows_by_the_ports_only() {
+  void web_and_api_reach_rows_only_through_repositories() {
     noClasses()
         .that()
         .resideInAnyPackage(WEB, API, CONFIG)
@@ -123,7 +123,7 @@ class ModulesTest {
   }
 
   @Test
-  void pages_and_interface_read_and_write_by_the_services_only() {
+  void web_and_api_read_and_write_only_through_services() {
     noClasses()
         .that()
         .resideInAnyPackage(WEB, API)
@@ -134,7 +134,7 @@ class ModulesTest {
   }
 
   @Test
-  void the_launcher_holds_nothing_of_the_application() {
+  void the_launcher_contains_nothing_of_the_application() {
     noClasses()
         .that()
         .resideInAPackage(DEPLOY)

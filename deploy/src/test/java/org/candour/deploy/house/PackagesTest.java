@@ -23,12 +23,12 @@ class PackagesTest {
           .importPackages("org.candour");
 
   @Test
-  void no_two_packages_need_each_other() {
+  void there_are_no_package_cycles() {
     slices().matching("org.candour.(**)").should().beFreeOfCycles().check(ALL);
   }
 
   @Test
-  void no_two_classes_have_the_same_name_in_capitals() {
+  void no_two_class_names_differ_only_in_case() {
     Map<String, List<String>> byName =
         ALL.stream()
             .filter(JavaClass::isTopLevelClass)

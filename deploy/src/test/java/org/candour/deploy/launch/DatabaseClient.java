@@ -12,7 +12,7 @@ import java.nio.file.Path;
 public record DatabaseClient(Path home) {
 
   /** Executes a statement and returns its output. */
-  public String says(String statement) {
+  public String query(String statement) {
     Path programs = Path.of(System.getProperty("candour.test.dist"), "mariadb/bin/mariadb");
     try {
       Process client =

@@ -25,53 +25,54 @@ class FailedStartIT {
   @Test
   void when_the_port_is_taken() throws Exception {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      String said = start(dist(), "-Dcandour.port=" + other.getLocalPort());
-      assertTrue(said.contains("candour.port"), said);
+      String output = start(dist(), "-Dcandour.port=" + other.getLocalPort());
+      assertTrue(output.contains("candour.port"), output);
       assertFalse(Files.exists(home), "nothing may be begun");
     }
   }
 
   @Test
   void when_a_demonstration_is_asked_for_next_to_a_real_database() throws Exception {
-    String said =
+    String output =
         start(dist(), "-Dcandour.demonstration=true", "-Dcandour.db.url=jdbc:mysql://x/y");
-    assertTrue(said.contains("candour.db.url"), said);
+    assertTrue(output.contains("candour.db.url"), output);
   }
 
   @Test
   void when_the_migrations_are_missing_after_the_database_has_started() throws Exception {
-    String said = start(distWithoutLibraries());
-    assertTrue(said.contains("migrations"), said);
+    String output = start(distWithoutLibraries());
+    assertTrue(output.contains("migrations"), output);
     assertTrue(Files.exists(home.resolve("database/data")), "the database must have been started");
   }
 
   @Test
-  void when_the_address_is_none_of_this_computers() throws Exception {
-    String said = start(dist(), "-Dcandour.address=192.0.2.1", "-Dcandour.adress.public=x");
-    assertTrue(said.contains("192.0.2.1"), said);
-    assertTrue(said.contains("candour.adress.public, so nothing goes by it. Did you mean"), said);
+  void when_the_bind_address_is_not_local() throws Exception {
+    String output = start(dist(), "-Dcandour.address=192.0.2.1", "-Dcandour.adress.public=x");
+    assertTrue(output.contains("192.0.2.1"), output);
+    assertTrue(
+        output.contains("candour.adress.public, so nothing goes by it. Did you mean"), output);
   }
 
   @Test
   void when_the_server_runs_but_the_application_does_not() throws Exception {
-    String said = start(distWithoutPages());
-    assertTrue(said.contains("sign-in page"), said);
+    String output = start(distWithoutPages());
+    assertTrue(output.contains("sign-in page"), output);
   }
 
   @Test
   void when_a_key_is_damaged() throws Exception {
     Path keys = Files.createDirectories(home.resolve("keys"));
     Files.writeString(keys.resolve("heads.pem"), "-----BEGIN PRIVATE KEY-----\nMC4CAQ");
-    String said = start(dist());
-    assertTrue(said.contains("heads.pem. Put back your copy of it"), said);
+    String output = start(dist());
+    assertTrue(output.contains("heads.pem. Put back your copy of it"), output);
     assertFalse(Files.exists(home.resolve("database")), "nothing may be begun");
   }
 
   /** Uses {@code /proc}, which is not writable and reports no free space. */
   @Test
   void when_the_disk_is_full() throws Exception {
-    String said = start(dist(), "-Dcandour.home=/proc/candour");
-    assertTrue(said.contains("The disk is full: 0 MB are free where /proc/candour lies"), said);
+    String output = start(dist(), "-Dcandour.home=/proc/candour");
+    assertTrue(output.contains("The disk is full: 0 MB are free where /proc/candour lies"), output);
   }
 
   private String start(Path dist, String... settings) throws IOException, InterruptedException {
@@ -90,13 +91,13 @@ class FailedStartIT {
             .start();
     boolean ended = process.waitFor(5, TimeUnit.MINUTES);
     process.destroyForcibly();
-    String said = Files.readString(output);
-    assertTrue(ended, "it hangs: " + said);
-    assertEquals(1, process.exitValue(), said);
-    assertTrue(said.contains("Candour has not started. "), said);
-    assertFalse(said.contains("\tat "), said);
+    String printed = Files.readString(output);
+    assertTrue(ended, "it hangs: " + printed);
+    assertEquals(1, process.exitValue(), printed);
+    assertTrue(printed.contains("Candour has not started. "), printed);
+    assertFalse(printed.contains("\tat "), printed);
     assertFalse(Files.exists(home.resolve("database/server.pid")), "a database server is left");
-    return said;
+    return printed;
   }
 
   private static Path dist() {
@@ -109,14 +110,14 @@ class FailedStartIT {
     Files.createSymbolicLink(
         broken.resolve("lib/payara-micro.jar"), shipped.resolve("payara-micro.jar"));
     try (Stream<Path> jars = Files.list(shipped.resolve("candour/WEB-INF/lib"))) {
-      for (Path jar : jars.filter(FailedStartIT::isNoRoomOfPages).toList()) {
+      for (Path jar : jars.filter(FailedStartIT::isNotWebModuleJar).toList()) {
         Files.copy(jar, broken.resolve("lib/candour/WEB-INF/lib").resolve(jar.getFileName()));
       }
     }
     return broken;
   }
 
-  private static boolean isNoRoomOfPages(Path jar) {
+  private static boolean isNotWebModuleJar(Path jar) {
     String name = jar.getFileName().toString();
     return !name.startsWith("web-") && !name.startsWith("api-");
   }

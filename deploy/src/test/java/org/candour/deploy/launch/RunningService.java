@@ -49,7 +49,7 @@ public final class RunningService implements AutoCloseable {
     this.home = home;
     this.metrics = metrics;
     this.address = awaitReady();
-    keepReading();
+    drainInBackground();
   }
 
   /** Starts a demo in a fresh data directory, with monitoring enabled. */
@@ -113,7 +113,7 @@ public final class RunningService implements AutoCloseable {
   }
 
   /** Returns its base URL. */
-  public URI address() {
+  public URI baseUrl() {
     return address;
   }
 
@@ -180,13 +180,13 @@ public final class RunningService implements AutoCloseable {
   }
 
   // Later output is not needed, but a full pipe would block the service.
-  private void keepReading() {
-    Thread reader = new Thread(this::readOn, "reader");
+  private void drainInBackground() {
+    Thread reader = new Thread(this::drainOutput, "reader");
     reader.setDaemon(true);
     reader.start();
   }
 
-  private void readOn() {
+  private void drainOutput() {
     try {
       BufferedReader reader = process.inputReader();
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {

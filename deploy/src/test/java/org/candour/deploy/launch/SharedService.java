@@ -6,8 +6,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** A JUnit parameter resolver that shares one running demo among all tests that request it. */
 public final class SharedService implements ParameterResolver {
-  private static final OfTheProcess<RunningService> SERVICE =
-      new OfTheProcess<>(RunningService::start);
+  private static final ProcessScopedResource<RunningService> SERVICE =
+      new ProcessScopedResource<>(RunningService::start);
 
   public static RunningService get() {
     return SERVICE.get();

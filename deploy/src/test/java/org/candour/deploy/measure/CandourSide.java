@@ -13,27 +13,27 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Policies;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.DueFilter;
 import org.candour.casework.store.Store;
 import org.candour.criteria.Value;
-import org.candour.deploy.demonstration.Demonstration;
-import org.candour.deploy.demonstration.WithoutFiles;
-import org.candour.deploy.opening.OwnDatabase;
-import org.candour.deploy.opening.PartnershipOpening;
-import org.candour.journal.Basis;
+import org.candour.deploy.demonstration.DemoSeeder;
+import org.candour.deploy.demonstration.NoOpFilesAndPacks;
+import org.candour.deploy.opening.InstallationFixture;
+import org.candour.deploy.opening.PartnershipProvisioner;
+import org.candour.journal.EntryBasis;
 import org.candour.pathway.ReviewType;
-import org.candour.time.At;
-import org.candour.time.When;
+import org.candour.time.AtInstant;
+import org.candour.time.EventTime;
 
 /**
  * Candour's side of the comparison: the service without its server, running a child's rapid review
  * under a bundled framework.
  */
-final class CandourSide implements Side {
-  private static final Who WHO = StoreGround.who(StoreGround.MODEL);
+final class CandourSide implements BenchmarkedEngine {
+  private static final TenantUser WHO = StoreBenchmarkFixture.who(StoreBenchmarkFixture.MODEL);
   private static final String REVIEW = "review-1";
 
   /** The step belongs to others, so the business unit reports it as done. */
@@ -64,9 +64,10 @@ final class CandourSide implements Side {
   CandourSide(Store store) {
     InstantSource clock = () -> Instant.now().plusSeconds(60 * minutes.get());
     this.store = store;
-    this.casework = new Casework(store, new Policies(OwnDatabase.TEXTS), clock);
-    PartnershipOpening opening = new PartnershipOpening(store, OwnDatabase.TEXTS, clock);
-    new Demonstration(null, opening, casework, new WithoutFiles(), clock).open();
+    this.casework = new Casework(store, new ReferenceDataCache(InstallationFixture.TEXTS), clock);
+    PartnershipProvisioner opening =
+        new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock);
+    new DemoSeeder(null, opening, casework, new NoOpFilesAndPacks(), clock).open();
   }
 
   private static Command.OnCase step(String review, String step, Map<String, Value> answers) {
@@ -79,7 +80,8 @@ final class CandourSide implements Side {
 
   @Override
   public String open() {
-    return StoreGround.done(casework.cases().refer(WHO, StoreGround.REFERRAL, Terms.now()))
+    return StoreBenchmarkFixture.done(
+            casework.cases().refer(WHO, StoreBenchmarkFixture.REFERRAL, CommandOptions.now()))
         .reference();
   }
 
@@ -88,16 +90,19 @@ final class CandourSide implements Side {
     return COMMANDS.stream()
         .<Runnable>map(
             command ->
-                () -> StoreGround.done(casework.cases().on(WHO, id, command, terms(command))))
+                () ->
+                    StoreBenchmarkFixture.done(
+                        casework.cases().execute(WHO, id, command, terms(command))))
         .toList();
   }
 
-  private Terms terms(Command.OnCase command) {
+  private CommandOptions terms(Command.OnCase command) {
     if (!command.equals(OF_OTHERS)) {
-      return Terms.now();
+      return CommandOptions.now();
     }
-    Optional<When> now = Optional.of(new At(casework.now()));
-    return new Terms(Basis.REPORT, now, Optional.empty(), Optional.empty(), Optional.empty());
+    Optional<EventTime> now = Optional.of(new AtInstant(casework.now()));
+    return new CommandOptions(
+        EntryBasis.REPORT, now, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   @Override
@@ -108,7 +113,7 @@ final class CandourSide implements Side {
     assertTrue(view.theirs().size() > 0);
     assertTrue(
         view.assessment().all().stream()
-                .mapToInt(its -> its.offers().size() + its.tests().size())
+                .mapToInt(review -> review.offers().size() + review.tests().size())
                 .sum()
             > 0);
   }
@@ -119,7 +124,8 @@ final class CandourSide implements Side {
     assertEquals(
         PAGE,
         store
-            .inTransaction(tx -> tx.dueDates().list(WHO.partnership(), StoreGround.team(), late, 1))
+            .inTransaction(
+                tx -> tx.dueDates().list(WHO.partnership(), StoreBenchmarkFixture.team(), late, 1))
             .size());
   }
 

@@ -7,7 +7,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -20,7 +19,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.candour.deploy.database.DatabaseLogin;
-import org.candour.persistence.row.Address;
+import org.candour.persistence.row.JdbcUrl;
 import org.flowable.cmmn.api.CmmnHistoryService;
 import org.flowable.cmmn.api.CmmnRuntimeService;
 import org.flowable.cmmn.api.CmmnTaskService;
@@ -35,7 +34,7 @@ import org.flowable.dmn.engine.configurator.DmnEngineConfigurator;
  * Flowable's case engine, tuned as somebody who knows it would: a rapid review with a table of
  * criteria, ten tasks with due dates, and a decision that waits for a quorate meeting.
  */
-final class FlowableSide implements Side {
+final class FlowableSide implements BenchmarkedEngine {
   private static final String TENANT = "northshire";
   private static final List<String> FACTS = List.of("police", "health", "socialCare");
   private static final int TASKS = 9;
@@ -70,7 +69,7 @@ final class FlowableSide implements Side {
 
   FlowableSide(DatabaseLogin owner) throws SQLException {
     LOG.setLevel(Level.OFF); // what fails is thrown as well
-    pool.setJdbcUrl(Address.complete(Address.with(owner.url(), DRIVER)));
+    pool.setJdbcUrl(JdbcUrl.complete(JdbcUrl.with(owner.url(), DRIVER)));
     pool.setUsername(owner.user());
     pool.setPassword(owner.password());
     pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
@@ -90,7 +89,7 @@ final class FlowableSide implements Side {
     history = engine.getCmmnHistoryService();
     decisions = tables.getDmnHistoryService();
     try (Connection connection = pool.getConnection();
-        Statement statement = connection.createStatement()) {
+        PolicyStatement statement = connection.createStatement()) {
       for (String index : INDEXES) {
         statement.execute("create index " + index);
       }

@@ -29,10 +29,10 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
-import org.candour.deploy.api.Client;
-import org.candour.deploy.api.Schemas;
-import org.candour.deploy.launch.FrontDoor;
-import org.candour.persistence.OpenStore;
+import org.candour.deploy.api.ServedOpenApiSchemas;
+import org.candour.deploy.api.TestApiClient;
+import org.candour.deploy.launch.DemoSignInClient;
+import org.candour.persistence.CloseableStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -53,8 +53,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LimitFigures {
-  private static final String API = "/partnerships/" + SmallHeap.PARTNERSHIP;
-  private static final String PAGES = "/p/" + SmallHeap.PARTNERSHIP;
+  private static final String API = "/partnerships/" + SmallHeapService.PARTNERSHIP;
+  private static final String PAGES = "/p/" + SmallHeapService.PARTNERSHIP;
   private static final String REVIEW = "/reviews/review-1";
   private static final Map<String, String> CONTACTS =
       Map.of("tvp", "tom-ferris", "mkuh", "priya-nair", "cnwl", "colin-west");
@@ -63,25 +63,25 @@ class LimitFigures {
   private static final int AGENDA_ITEMS = 30;
   private static final int AT_ONCE = 20;
 
-  private SmallHeap running;
-  private Client unit;
-  private AtPages pages;
+  private SmallHeapService running;
+  private TestApiClient unit;
+  private PageClient pages;
   private LoadProbe probe;
-  private List<CaseRows> demoCases;
+  private List<CaseRowsSnapshot> demoCases;
 
   /** The path of a case with three chronologies of the maximum length. */
   private String largeCase;
 
   @BeforeAll
   void start() throws Exception {
-    running = SmallHeap.start(PageFigures.NO_SIGNING);
-    unit = client(SmallHeap.MANAGER);
+    running = SmallHeapService.start(PageBenchmark.NO_SIGNING);
+    unit = client(SmallHeapService.MANAGER);
     pages = running.manager();
-    Client bystander = client(new FrontDoor.Person("dudley", "angela-dunn"));
-    bystander.get("/partnerships/dudley/work").must(200);
+    TestApiClient bystander = client(new DemoSignInClient.Person("dudley", "angela-dunn"));
+    bystander.get("/partnerships/dudley/work").expectStatus(200);
     probe = new LoadProbe(running, bystander, "/partnerships/dudley/work");
     try (Connection database = running.connect()) {
-      demoCases = PageFigures.invented(database);
+      demoCases = PageBenchmark.demoCases(database);
     }
     largeCase = caseWithChronologies();
   }
@@ -98,7 +98,7 @@ class LimitFigures {
     probe.measure(
         "pack of three chronologies of 5,000 rows",
         () -> {
-          unit.post(API + largeCase + REVIEW + "/packs", "").must(201);
+          unit.post(API + largeCase + REVIEW + "/packs", "").expectStatus(201);
           JsonNode made = poll(API + pack, body -> !body.at("/pdf/state").asText().equals("waits"));
           assertThat(made.at("/pdf/state").asText()).isEqualTo("made");
           return made.path("pages") + " pages";
@@ -118,7 +118,7 @@ class LimitFigures {
   void everything_else_about_the_large_case() throws Exception {
     String history = pages.page(PAGES + largeCase + "/history");
     String chronology =
-        AtPages.link(history, "[^\"]+/history/\\d+/chronology").substring(PAGES.length());
+        PageClient.link(history, "[^\"]+/history/\\d+/chronology").substring(PAGES.length());
     measureDownload("case page", largeCase);
     measureDownload("history", largeCase + "/history");
     measureDownload("one chronology", chronology);
@@ -128,7 +128,8 @@ class LimitFigures {
     measureDownload("case export", largeCase + "/export");
     probe.measure(
         "journal, by the REST API",
-        () -> size(unit.get(API + largeCase + "/journal").must(200).whole().body().length()));
+        () ->
+            size(unit.get(API + largeCase + "/journal").expectStatus(200).whole().body().length()));
     probe.measure(AT_ONCE + " case exports at once", () -> atOnce(largeCase + "/export"));
     probe.measure(AT_ONCE + " case pages at once", () -> atOnce(largeCase));
   }
@@ -141,7 +142,8 @@ class LimitFigures {
     probe.measure(
         "refusal of a pack of 45,000 rows",
         () -> {
-          Client.Answer refusal = unit.post(API + meeting + "/packs", "").must(422);
+          TestApiClient.ApiResponse refusal =
+              unit.post(API + meeting + "/packs", "").expectStatus(422);
           assertThat(refusal.reasons()).contains("the limit is 30,000");
           return "422";
         });
@@ -156,12 +158,13 @@ class LimitFigures {
     }
     String meeting = meetingAbout(cases);
     String notes = "The panel discussed what the school knew. ".repeat(470);
-    for (JsonNode part : unit.get(API + meeting + "/minutes").must(200).body().path("parts")) {
+    for (JsonNode part :
+        unit.get(API + meeting + "/minutes").expectStatus(200).body().path("parts")) {
       unit.post(
               API + meeting + "/minutes/entries",
               "{'do': 'write-minutes', 'part': '%s', 'text': '%s', 'seen': '%s'}"
                   .formatted(part.path("part").asText(), notes, part.path("mark").asText()))
-          .must(200);
+          .expectStatus(200);
     }
     String version =
         meeting.replace("/bodies/lcrp/meetings/", "/meetings/lcrp/") + "/minutes/versions/1";
@@ -173,16 +176,18 @@ class LimitFigures {
   @Order(5)
   void ten_thousand_open_cases() throws Exception {
     try (Connection database = running.connect()) {
-      CaseRows.seed(database, demoCases, SmallHeap.PARTNERSHIP, CASES);
+      CaseRowsSnapshot.seed(database, demoCases, SmallHeapService.PARTNERSHIP, CASES);
     }
-    try (OpenStore store = running.openStore()) {
-      MovingFigures.publish(store, SmallHeap.PARTNERSHIP);
+    try (CloseableStore store = running.openStore()) {
+      CaseMigrationBenchmark.publish(store, SmallHeapService.PARTNERSHIP);
     }
     measureDownload("spreadsheet of 10,000 cases", "/spreadsheets/cases");
     measureDownload("spreadsheet of their deadlines", "/spreadsheets/deadlines?whose=all");
     probe.measure(
         "spreadsheet of their figures",
-        () -> size(unit.get(API + "/spreadsheets/figures").must(200).whole().body().length()));
+        () ->
+            size(
+                unit.get(API + "/spreadsheets/figures").expectStatus(200).whole().body().length()));
     LocalDate monday = today().plusWeeks(2).with(TemporalAdjusters.next(DayOfWeek.MONDAY));
     probe.measure(
         "preview of a non-working day",
@@ -190,13 +195,17 @@ class LimitFigures {
           String day =
               "{'from': '%s', 'until': '%s', 'name': 'Training'}".formatted(monday, monday);
           return size(
-              unit.post(API + "/closure-days/preview", day).must(200).whole().body().length());
+              unit.post(API + "/closure-days/preview", day)
+                  .expectStatus(200)
+                  .whole()
+                  .body()
+                  .length());
         });
-    String version = API + "/frameworks/" + MovingFigures.NEXT;
+    String version = API + "/frameworks/" + CaseMigrationBenchmark.NEXT;
     probe.measure(
         "dry run",
         () -> {
-          unit.post(version + "/cases", "").must(202);
+          unit.post(version + "/cases", "").expectStatus(202);
           JsonNode run =
               poll(version + "/cases", body -> !body.path("state").asText().equals("running"));
           assertThat(run.path("done").asInt()).isGreaterThanOrEqualTo(CASES);
@@ -205,7 +214,7 @@ class LimitFigures {
     probe.measure(
         "case migration",
         () -> {
-          unit.post(version + "/moves", "{}").must(202);
+          unit.post(version + "/moves", "{}").expectStatus(202);
           JsonNode moves = poll(version + "/moves", body -> body.path("waiting").asInt() == 0);
           assertThat(moves.path("moved").asInt()).isPositive();
           return moves.path("moved") + " moved";
@@ -249,29 +258,30 @@ class LimitFigures {
     do {
       assertThat(Instant.now()).as(path).isBefore(deadline);
       Thread.sleep(2_000);
-      body = unit.get(path).must(200).body();
+      body = unit.get(path).expectStatus(200).body();
     } while (!finished.test(body));
     return body;
   }
 
-  private Client client(FrontDoor.Person person) throws IOException, InterruptedException {
-    FrontDoor door = running.door();
-    return new Client(
+  private TestApiClient client(DemoSignInClient.Person person)
+      throws IOException, InterruptedException {
+    DemoSignInClient door = running.door();
+    return new TestApiClient(
         door.service().resolve("/api"),
         Optional.of(door.token(person)),
-        new Schemas("components: {schemas: {Problem: {type: object}}}"));
+        new ServedOpenApiSchemas("components: {schemas: {Problem: {type: object}}}"));
   }
 
   private String newCase() {
     String path =
         "/cases/"
-            + unit.post(API + "/cases", Agency.REFERRAL)
-                .must(201)
+            + unit.post(API + "/cases", SimulatedAgencyUser.REFERRAL)
+                .expectStatus(201)
                 .body()
                 .path("reference")
                 .asText();
-    for (String entry : Agency.UNTIL_BEGUN) {
-      unit.post(API + path + "/entries", entry).must(200);
+    for (String entry : SimulatedAgencyUser.UNTIL_BEGUN) {
+      unit.post(API + path + "/entries", entry).expectStatus(200);
     }
     return path;
   }
@@ -286,7 +296,7 @@ class LimitFigures {
             API + path + "/entries",
             "{'do': 'ask-agencies', 'review': 'review-1', 'step': 'agency-information', 'agencies': ['%s'], 'contacts': [%s]}"
                 .formatted(String.join("', '", CONTACTS.keySet()), contacts))
-        .must(200);
+        .expectStatus(200);
     StringJoiner rows = new StringJoiner(", ");
     for (int i = 0; i < ROWS; i++) {
       String event =
@@ -294,13 +304,13 @@ class LimitFigures {
       rows.add("{'day': '%s', 'event': '%s'}".formatted(today().minusDays(1 + i % 2_000), event));
     }
     for (Map.Entry<String, String> contact : CONTACTS.entrySet()) {
-      client(new FrontDoor.Person(SmallHeap.PARTNERSHIP, contact.getValue()))
+      client(new DemoSignInClient.Person(SmallHeapService.PARTNERSHIP, contact.getValue()))
           .post(
               API + path + REVIEW + "/steps/agency-information/returns/" + contact.getKey(),
               "{'do': 'send-return', 'answer': 'return', 'answers': {'chronology': ["
                   + rows
                   + "]}}")
-          .must(200);
+          .expectStatus(200);
     }
     return path;
   }
@@ -313,13 +323,13 @@ class LimitFigures {
     String path =
         meetings
             + "/"
-            + unit.post(API + meetings, booking).must(201).body().path("meeting").asText();
+            + unit.post(API + meetings, booking).expectStatus(201).body().path("meeting").asText();
     for (String item : cases) {
       unit.post(
               API + path + "/entries",
               "{'do': 'list-item', 'reference': '%s', 'review': 'review-1', 'step': 'recommendation'}"
                   .formatted(item.substring("/cases/".length())))
-          .must(200);
+          .expectStatus(200);
     }
     return path;
   }

@@ -11,13 +11,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.deploy.api.Client;
+import org.candour.deploy.api.TestApiClient;
 
 /**
  * Measures a piece of work in the running service: its time, the service's CPU time and heap, and
  * the slowest request of another partnership in the meantime.
  */
-record LoadProbe(SmallHeap running, Client bystander, String bystanderPath) {
+record LoadProbe(SmallHeapService running, TestApiClient bystander, String bystanderPath) {
   private static final Duration BETWEEN_REQUESTS = Duration.ofMillis(200);
   private static final Pattern COLLECTION = Pattern.compile("(\\d+)M->(\\d+)M\\(");
 
@@ -51,7 +51,7 @@ record LoadProbe(SmallHeap running, Client bystander, String bystanderPath) {
     long slowest = 0;
     do {
       long start = System.nanoTime();
-      bystander.get(bystanderPath).must(200);
+      bystander.get(bystanderPath).expectStatus(200);
       slowest = Math.max(slowest, System.nanoTime() - start);
       Thread.sleep(BETWEEN_REQUESTS.toMillis());
     } while (!finished.get());

@@ -13,7 +13,7 @@ final class ProcessMemory {
   }
 
   /** Returns the peak since the process started. */
-  static double most(ProcessHandle process) throws IOException {
+  static double peak(ProcessHandle process) throws IOException {
     return of(process, "VmHWM");
   }
 

@@ -13,24 +13,25 @@ import java.util.UUID;
  * The plain JDBC baseline: reads and writes the same rows as the service on one connection, with
  * one statement or batch per kind, in one equally durable transaction.
  */
-record Raw(Connection connection, CaseRows opened, Copied entry, Copied values)
+record Raw(
+    Connection connection, CaseRowsSnapshot opened, CopiedTableRows entry, CopiedTableRows values)
     implements AutoCloseable {
-  private static final String P = StoreGround.SMALL;
+  private static final String P = StoreBenchmarkFixture.SMALL;
 
   /**
    * Uses the rows that the service wrote for one referral and one recording of facts as templates.
    */
   static Raw after(String opened, String recorded) throws SQLException {
-    Connection connection = StoreGround.connect();
+    Connection connection = StoreBenchmarkFixture.connect();
     String last =
         "subject = ? and place = (select max(e.place) from journal_entry e"
             + " where e.partnership = ? and e.subject = ?)";
     Raw raw =
         new Raw(
             connection,
-            CaseRows.of(connection, P, opened),
-            Copied.of(connection, "journal_entry", last, P, recorded, P, recorded),
-            Copied.of(connection, "personal_value", last, P, recorded, P, recorded));
+            CaseRowsSnapshot.of(connection, P, opened),
+            CopiedTableRows.of(connection, "journal_entry", last, P, recorded, P, recorded),
+            CopiedTableRows.of(connection, "personal_value", last, P, recorded, P, recorded));
     connection.commit();
     return raw;
   }
@@ -52,14 +53,14 @@ record Raw(Connection connection, CaseRows opened, Copied entry, Copied values)
   }
 
   void record(int number) {
-    String id = CaseRows.id(number);
+    String id = CaseRowsSnapshot.id(number);
     done(
         () -> {
           who();
-          read(CASE, P, CaseRows.reference(number));
+          read(CASE, P, CaseRowsSnapshot.reference(number));
           long place = read(JOURNAL, P, id) + 1L;
           read(VALUES, P, id);
-          Copied.Instead instead =
+          CopiedTableRows.ValueReplacer instead =
               (column, value) ->
                   switch (column) {
                     case "subject" -> id;
@@ -80,11 +81,11 @@ record Raw(Connection connection, CaseRows opened, Copied entry, Copied values)
   }
 
   void read(int number) {
-    String id = CaseRows.id(number);
+    String id = CaseRowsSnapshot.id(number);
     done(
         () -> {
           who();
-          read(CASE, P, CaseRows.reference(number));
+          read(CASE, P, CaseRowsSnapshot.reference(number));
           read(JOURNAL, P, id);
           read(VALUES, P, id);
           read("select * from meeting_item where partnership = ? and case_id = ?", P, id);
@@ -141,12 +142,12 @@ record Raw(Connection connection, CaseRows opened, Copied entry, Copied values)
 
   private int read(String sql, Object... values) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      Copied.fill(statement, List.of(values));
+      CopiedTableRows.fill(statement, List.of(values));
       try (ResultSet found = statement.executeQuery()) {
         int width = found.getMetaData().getColumnCount();
         int rows = 0;
         while (found.next()) {
-          Copied.row(found, width);
+          CopiedTableRows.row(found, width);
           rows++;
         }
         return rows;
@@ -156,7 +157,7 @@ record Raw(Connection connection, CaseRows opened, Copied entry, Copied values)
 
   private void update(String sql, Object... values) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      Copied.fill(statement, List.of(values));
+      CopiedTableRows.fill(statement, List.of(values));
       statement.executeUpdate();
     }
   }

@@ -1,7 +1,7 @@
 package org.candour.deploy.opening;
 
-import static org.candour.deploy.opening.PolicyOffice.ANN;
-import static org.candour.deploy.opening.PolicyOffice.BEN;
+import static org.candour.deploy.opening.PolicyEditingFixture.ANN;
+import static org.candour.deploy.opening.PolicyEditingFixture.BEN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.casework.command.Command;
 import org.candour.casework.policy.DraftView;
-import org.candour.config.edit.Edit;
-import org.candour.config.edit.Layout;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlLayout;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -25,11 +25,11 @@ class NewRulesTest {
   private static final String PANEL = "bodies.learning-and-improvement-panel.quorum";
   private static final String BOARD = "bodies.safeguarding-board.quorum";
 
-  private static OwnDatabase own;
+  private static InstallationFixture own;
 
   @BeforeAll
   static void start() throws Exception {
-    own = OwnDatabase.start();
+    own = InstallationFixture.start();
   }
 
   @AfterAll
@@ -37,8 +37,8 @@ class NewRulesTest {
     own.close();
   }
 
-  private static PolicyOffice office() {
-    return PolicyOffice.open(
+  private static PolicyEditingFixture office() {
+    return PolicyEditingFixture.open(
         own, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
   }
 
@@ -60,17 +60,17 @@ class NewRulesTest {
     return new Command.ReviseDraft(
         seen.draft().id(),
         seen.draft().revision(),
-        new Edit.Put(at, quorum).on(seen.policy().text()),
+        new YamlEdit.Put(at, quorum).applyTo(seen.policy().text()),
         seen.policy().examples());
   }
 
   private static Optional<Object> number(DraftView draft, String at) {
-    return Layout.of(draft.policy().text()).orElseThrow().value(at + ".rule");
+    return YamlLayout.of(draft.policy().text()).orElseThrow().value(at + ".rule");
   }
 
   @Test
   void also_where_their_forms_were_open_at_once_or_a_version_was_published_meanwhile() {
-    PolicyOffice office = office();
+    PolicyEditingFixture office = office();
     DraftView seen = office.begun(new Command.BeginDraft(Optional.empty(), Optional.empty()));
     office.draft(ANN, quorum(seen, PANEL, "One must be there."));
     DraftView both = office.draft(BEN, quorum(seen, BOARD, "One must be there."));

@@ -1,25 +1,25 @@
 package org.candour.deploy.opening;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.opening.PolicyOffice.ANN;
-import static org.candour.deploy.opening.PolicyOffice.BEN;
-import static org.candour.deploy.opening.PolicyOffice.TODAY;
+import static org.candour.deploy.opening.PolicyEditingFixture.ANN;
+import static org.candour.deploy.opening.PolicyEditingFixture.BEN;
+import static org.candour.deploy.opening.PolicyEditingFixture.TODAY;
 
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
 import org.candour.casework.policy.DraftView;
 import org.candour.casework.policy.PolicyUpdateService.Offer;
 import org.candour.casework.policy.VersionView;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.request.PolicyTextService;
 import org.candour.casework.store.StoredFramework;
-import org.candour.config.Catalogue;
-import org.candour.operating.Founding;
-import org.candour.proof.Octets;
+import org.candour.config.BundledFrameworks;
+import org.candour.operating.TenantProvisioner;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.AfterAll;
@@ -31,14 +31,14 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("A newer version of a bundled framework")
 class NewerVersionTest {
-  private static final PolicyTexts TEXTS = OwnDatabase.TEXTS;
+  private static final PolicyTextService TEXTS = InstallationFixture.TEXTS;
   private static final LocalDate NEXT_DAY = LocalDate.of(2026, 12, 22);
 
-  private static OwnDatabase own;
+  private static InstallationFixture own;
 
   @BeforeAll
   static void start() throws Exception {
-    own = OwnDatabase.start();
+    own = InstallationFixture.start();
   }
 
   @AfterAll
@@ -48,20 +48,22 @@ class NewerVersionTest {
 
   @Test
   void is_what_a_newly_opened_partnership_starts_on() {
-    PolicyOffice kent = PolicyOffice.open(own, "kent", "county-council", "partnership-manager");
+    PolicyEditingFixture kent =
+        PolicyEditingFixture.open(own, "kent", "county-council", "partnership-manager");
 
-    assertThat(kent.inForce()).isEqualTo(Catalogue.newest(kent.p()));
+    assertThat(kent.inForce()).isEqualTo(BundledFrameworks.newestVersion(kent.p()));
     assertThat(offer(kent, ANN)).isEmpty();
-    assertThat(begin(kent, ANN, Catalogue.newest(kent.p()))).isInstanceOf(Outcome.Refused.class);
+    assertThat(begin(kent, ANN, BundledFrameworks.newestVersion(kent.p())))
+        .isInstanceOf(Outcome.Refused.class);
   }
 
   @Test
   void is_offered_after_an_upgrade_and_takes_effect_only_once_approved() {
-    PolicyOffice dudley = openedOn(3, "dudley", "dudley-council", "business-manager");
-    int newest = Catalogue.newest(dudley.p());
+    PolicyEditingFixture dudley = openedOn(3, "dudley", "dudley-council", "business-manager");
+    int newest = BundledFrameworks.newestVersion(dudley.p());
     List<StoredFramework> before = published(dudley);
 
-    new PartnershipOpening(own.store(), TEXTS, InstantSource.fixed(TODAY)).adopt();
+    new PartnershipProvisioner(own.store(), TEXTS, InstantSource.fixed(TODAY)).upgrade();
 
     assertThat(published(dudley)).isEqualTo(before);
     Offer offer = offer(dudley, ANN).orElseThrow();
@@ -69,7 +71,7 @@ class NewerVersionTest {
     assertThat(offer.update().conflicts()).isEmpty();
     assertThat(begin(dudley, ANN, newest + 1)).isInstanceOf(Outcome.Refused.class);
 
-    DraftView draft = PolicyOffice.done(begin(dudley, ANN, newest));
+    DraftView draft = PolicyEditingFixture.done(begin(dudley, ANN, newest));
     assertThat(draft.newest().changes()).isEqualTo(offer.changes());
     assertThat(published(dudley)).isEqualTo(before);
 
@@ -84,11 +86,13 @@ class NewerVersionTest {
 
   @Test
   void keeps_the_changes_of_a_version_that_is_not_in_force_yet() {
-    PolicyOffice stockport =
+    PolicyEditingFixture stockport =
         openedOn(1, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
     VersionView renamed = stockport.approved(stockport.renamed(), NEXT_DAY);
 
-    DraftView draft = PolicyOffice.done(begin(stockport, BEN, Catalogue.newest(stockport.p())));
+    DraftView draft =
+        PolicyEditingFixture.done(
+            begin(stockport, BEN, BundledFrameworks.newestVersion(stockport.p())));
 
     assertThat(draft.base()).isEqualTo(renamed.version());
     assertThat(draft.policy().text()).contains("name: New ", "takes: chronology");
@@ -96,34 +100,36 @@ class NewerVersionTest {
 
   @Test
   void is_not_offered_to_a_partnership_that_began_with_a_template() {
-    assertThat(offer(PolicyOffice.begun(own, "northshire"), ANN)).isEmpty();
+    assertThat(offer(PolicyEditingFixture.begun(own, "northshire"), ANN)).isEmpty();
   }
 
   /** A partnership as an earlier release opened it. */
-  private static PolicyOffice openedOn(int version, String id, String agency, String post) {
+  private static PolicyEditingFixture openedOn(int version, String id, String agency, String post) {
     PartnershipId partnership = new PartnershipId(id);
-    Octets text = Octets.of(Catalogue.text(partnership, version));
+    ByteString text = ByteString.of(BundledFrameworks.text(partnership, version));
     own.store()
         .inTransaction(
             tx -> {
-              Founding.open(tx, partnership, TEXTS.framework(text), text, TODAY);
+              TenantProvisioner.open(tx, partnership, TEXTS.framework(text), text, TODAY);
               return true;
             });
-    return PolicyOffice.open(own, id, agency, post);
+    return PolicyEditingFixture.open(own, id, agency, post);
   }
 
-  private static Optional<Offer> offer(PolicyOffice office, PersonId person) {
+  private static Optional<Offer> offer(PolicyEditingFixture office, PersonId person) {
     return office.casework().policyUpdates().offer(office.who(person));
   }
 
-  private static Outcome<DraftView> begin(PolicyOffice office, PersonId person, int version) {
+  private static Outcome<DraftView> begin(
+      PolicyEditingFixture office, PersonId person, int version) {
     return office
         .casework()
         .drafts()
-        .on(office.who(person), new Command.BeginWithBundledVersion(version), Terms.now());
+        .execute(
+            office.who(person), new Command.BeginWithBundledVersion(version), CommandOptions.now());
   }
 
-  private static List<StoredFramework> published(PolicyOffice office) {
+  private static List<StoredFramework> published(PolicyEditingFixture office) {
     return own.store().inTransaction(tx -> tx.partnerships().frameworks(office.p()));
   }
 }

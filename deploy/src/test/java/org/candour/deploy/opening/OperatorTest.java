@@ -20,26 +20,26 @@ import java.util.stream.Collectors;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.meetings.ComingRound;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.meetings.RecurringDutyProjector;
 import org.candour.casework.people.AccountProfile;
-import org.candour.casework.people.FirstPeople;
+import org.candour.casework.people.InitialAppointmentService;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Policies;
-import org.candour.casework.secret.MadeLink;
+import org.candour.casework.request.ReferenceDataCache;
+import org.candour.casework.secret.IssuedInvitationLink;
 import org.candour.casework.store.Store;
-import org.candour.config.published.PublishedPolicies;
+import org.candour.config.published.YamlPolicyTexts;
 import org.candour.criteria.Value;
-import org.candour.operating.Joining;
-import org.candour.operating.Joining.Standing;
+import org.candour.operating.InvitationLinkService;
+import org.candour.operating.InvitationLinkService.Standing;
 import org.candour.operating.NewPartnership;
-import org.candour.operating.NewPartnership.FirstRunner;
-import org.candour.operating.OpenPartnership;
-import org.candour.operating.Operating;
-import org.candour.operating.OperatorDesk;
+import org.candour.operating.NewPartnership.FirstAdministrator;
+import org.candour.operating.OperatorAccessService;
 import org.candour.operating.ServiceOperators;
+import org.candour.operating.TenantAdminService;
+import org.candour.operating.TenantSummary;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,17 +51,17 @@ import org.junit.jupiter.api.Test;
 @DisplayName("An operator of the service")
 class OperatorTest {
   private static final Instant NOW = Instant.parse("2026-12-23T10:00:00Z");
-  private static final PublishedPolicies TEXTS = OwnDatabase.TEXTS;
+  private static final YamlPolicyTexts TEXTS = InstallationFixture.TEXTS;
   private static final PersonId ROBIN = new PersonId("robin");
   private static final PersonId JO = new PersonId("jo");
   private static final ServiceOperators OPERATORS = new ServiceOperators(List.of("robin"));
 
-  private static OwnDatabase own;
+  private static InstallationFixture own;
   private static Store store;
 
   @BeforeAll
   static void start() throws Exception {
-    own = OwnDatabase.start();
+    own = InstallationFixture.start();
     store = own.store();
   }
 
@@ -70,17 +70,19 @@ class OperatorTest {
     own.close();
   }
 
-  private static OperatorDesk desk(Instant at) {
-    return new Operating(OPERATORS, store, TEXTS, InstantSource.fixed(at)).as(ROBIN).orElseThrow();
+  private static TenantAdminService service(Instant at) {
+    return new OperatorAccessService(OPERATORS, store, TEXTS, InstantSource.fixed(at))
+        .adminServiceFor(ROBIN)
+        .orElseThrow();
   }
 
-  private static Joining joining(Instant at) {
+  private static InvitationLinkService joining(Instant at) {
     InstantSource clock = InstantSource.fixed(at);
-    Policies policies = new Policies(TEXTS);
-    return new Joining(
+    ReferenceDataCache policies = new ReferenceDataCache(TEXTS);
+    return new InvitationLinkService(
         store,
-        new FirstPeople(store, policies, clock),
-        new ComingRound(store, policies, clock),
+        new InitialAppointmentService(store, policies, clock),
+        new RecurringDutyProjector(store, policies, clock),
         OPERATORS,
         new Casework(store, policies, clock),
         clock);
@@ -95,35 +97,36 @@ class OperatorTest {
         name,
         "england-and-wales",
         "children",
-        new FirstRunner("Jo Hartley", "council", "business-manager"));
+        new FirstAdministrator("Jo Hartley", "council", "business-manager"));
   }
 
   private static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> it) {
-      return it.now();
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
     }
     throw new AssertionError(outcome);
   }
 
-  private static Standing join(MadeLink link, PersonId person, Instant at) {
+  private static Standing join(IssuedInvitationLink link, PersonId person, Instant at) {
     return joining(at)
-        .join(link.partnership().value(), link.secret().words(), person, AccountProfile.UNKNOWN)
+        .join(link.partnership().value(), link.secret().value(), person, AccountProfile.UNKNOWN)
         .standing();
   }
 
   @Test
-  void is_whoever_the_setting_names_and_nobody_else() {
-    Operating operating = new Operating(OPERATORS, store, TEXTS, InstantSource.fixed(NOW));
-    assertTrue(operating.as(ROBIN).isPresent());
-    assertEquals(Optional.empty(), operating.as(JO));
+  void is_only_a_user_named_in_the_setting() {
+    OperatorAccessService operating =
+        new OperatorAccessService(OPERATORS, store, TEXTS, InstantSource.fixed(NOW));
+    assertTrue(operating.adminServiceFor(ROBIN).isPresent());
+    assertEquals(Optional.empty(), operating.adminServiceFor(JO));
   }
 
   @Test
   void opens_a_partnership_whose_first_person_refers_a_case_at_once() {
-    MadeLink link = done(desk(NOW).open(called("Ashmere \"Safe\": Children & Co")));
+    IssuedInvitationLink link = done(service(NOW).open(called("Ashmere \"Safe\": Children & Co")));
     assertEquals("ashmere-safe", link.partnership().value());
     assertEquals(Standing.OPEN, join(link, JO, NOW));
-    Who jo = new Who(link.partnership(), JO);
+    TenantUser jo = new TenantUser(link.partnership(), JO);
     Caller caller = casework().partnerships().caller(jo).orElseThrow();
     assertEquals("Jo Hartley", caller.name());
     assertEquals("Ashmere \"Safe\": Children & Co", caller.framework().name());
@@ -132,7 +135,7 @@ class OperatorTest {
     assertTrue(first.reference().endsWith("-2026-0001"), first.reference());
   }
 
-  private static Outcome<CaseView> refer(Who who) {
+  private static Outcome<CaseView> refer(TenantUser who) {
     return casework()
         .cases()
         .refer(
@@ -142,13 +145,15 @@ class OperatorTest {
                 "council",
                 Map.of("abuse", new Value.Choice("suspected"), "died", new Value.YesNo(true)),
                 Map.of()),
-            Terms.now());
+            CommandOptions.now());
   }
 
   @Test
   void is_told_everything_that_is_wrong_at_once() {
-    Outcome<MadeLink> outcome =
-        desk(NOW).open(new NewPartnership(" ", "atlantis", "none", new FirstRunner("", "x", "y")));
+    Outcome<IssuedInvitationLink> outcome =
+        service(NOW)
+            .open(
+                new NewPartnership(" ", "atlantis", "none", new FirstAdministrator("", "x", "y")));
     assertEquals(
         List.of("name", "region", "template", "person"),
         ((Outcome.Refused<?>) assertInstanceOf(Outcome.Refused.class, outcome))
@@ -157,27 +162,27 @@ class OperatorTest {
 
   @Test
   void cannot_open_one_of_the_same_name_twice() {
-    done(desk(NOW).open(called("Twinford")));
-    assertInstanceOf(Outcome.Refused.class, desk(NOW).open(called("TWINFORD")));
-    assertEquals("twinford-2", done(desk(NOW).open(called("Twinford!"))).partnership().value());
-    assertNotEquals("kent", done(desk(NOW).open(called("Kent"))).partnership().value());
+    done(service(NOW).open(called("Twinford")));
+    assertInstanceOf(Outcome.Refused.class, service(NOW).open(called("TWINFORD")));
+    assertEquals("twinford-2", done(service(NOW).open(called("Twinford!"))).partnership().value());
+    assertNotEquals("kent", done(service(NOW).open(called("Kent"))).partnership().value());
   }
 
   @Test
   void makes_a_link_that_works_once() {
-    MadeLink link = done(desk(NOW).open(called("Onceborough")));
+    IssuedInvitationLink link = done(service(NOW).open(called("Onceborough")));
     assertEquals(Standing.OPERATOR, join(link, ROBIN, NOW));
     assertEquals(Standing.OPEN, join(link, JO, NOW));
     assertEquals(Standing.USED, join(link, new PersonId("eve"), NOW));
     assertEquals(Standing.USED, join(link, ROBIN, NOW));
-    Who eve = new Who(link.partnership(), new PersonId("eve"));
-    assertEquals(Optional.empty(), casework().partnerships().standing(eve));
-    assertInstanceOf(Outcome.NotFound.class, desk(NOW).linkAnew(link.partnership()));
+    TenantUser eve = new TenantUser(link.partnership(), new PersonId("eve"));
+    assertEquals(Optional.empty(), casework().partnerships().resolveCaller(eve));
+    assertInstanceOf(Outcome.NotFound.class, service(NOW).reissueLink(link.partnership()));
   }
 
   @Test
-  void lets_in_one_of_many_who_come_by_one_link_at_once() throws Exception {
-    MadeLink link = done(desk(NOW).open(called("Rushmoor Edge")));
+  void admits_only_one_of_many_concurrent_users_of_a_link() throws Exception {
+    IssuedInvitationLink link = done(service(NOW).open(called("Rushmoor Edge")));
     ExecutorService together = Executors.newFixedThreadPool(4);
     try {
       List<Callable<Standing>> all =
@@ -185,8 +190,8 @@ class OperatorTest {
               .<Callable<Standing>>map(who -> () -> join(link, new PersonId(who), NOW))
               .collect(Collectors.toList());
       int in = 0;
-      for (Future<Standing> one : together.invokeAll(all)) {
-        in += one.get() == Standing.OPEN ? 1 : 0;
+      for (Future<Standing> future : together.invokeAll(all)) {
+        in += future.get() == Standing.OPEN ? 1 : 0;
       }
       assertEquals(1, in);
       assertEquals(
@@ -197,44 +202,45 @@ class OperatorTest {
   }
 
   @Test
-  void makes_a_new_link_which_ends_the_one_before() {
-    MadeLink first = done(desk(NOW).open(called("Newlinkham")));
+  void makes_a_new_link_which_invalidates_the_previous_one() {
+    IssuedInvitationLink first = done(service(NOW).open(called("Newlinkham")));
     Instant later = NOW.plus(Duration.ofDays(8));
     assertEquals(Standing.ENDED, join(first, JO, later));
-    MadeLink second = done(desk(later).linkAnew(first.partnership()));
+    IssuedInvitationLink second = done(service(later).reissueLink(first.partnership()));
     assertEquals(Standing.UNKNOWN, join(first, JO, later));
     assertEquals(Standing.OPEN, join(second, JO, later));
     assertEquals(Standing.UNKNOWN, joining(NOW).find("no-such", "secret").standing());
   }
 
   @Test
-  void closes_a_partnership_which_everybody_reads_and_nobody_writes_in() {
-    MadeLink link = done(desk(NOW).open(called("Closeby")));
+  void closes_a_partnership_which_makes_it_read_only() {
+    IssuedInvitationLink link = done(service(NOW).open(called("Closeby")));
     join(link, JO, NOW);
-    Who jo = new Who(link.partnership(), JO);
+    TenantUser jo = new TenantUser(link.partnership(), JO);
     String reference = done(refer(jo)).reference();
-    assertTrue(done(desk(NOW).close(link.partnership(), true)));
-    assertFalse(done(desk(NOW).close(link.partnership(), true)));
+    assertTrue(done(service(NOW).close(link.partnership(), true)));
+    assertFalse(done(service(NOW).close(link.partnership(), true)));
     int entries = casework().record().ofPartnership(jo).orElseThrow().stored().size();
     Outcome<CaseView> refused = refer(jo);
     assertTrue(refused.toString().contains("is closed"), refused::toString);
     assertTrue(casework().cases().view(jo, reference).isPresent());
     assertEquals(entries, casework().record().ofPartnership(jo).orElseThrow().stored().size());
-    done(desk(NOW).close(link.partnership(), false));
+    done(service(NOW).close(link.partnership(), false));
     done(refer(jo));
   }
 
   @Test
-  void sees_the_names_of_partnerships_and_no_way_into_one() {
-    MadeLink link = done(desk(NOW).open(called("Farview")));
-    OpenPartnership its =
-        desk(NOW).all().stream()
-            .filter(one -> one.id().equals(link.partnership()))
+  void sees_the_names_of_partnerships_but_has_no_access_to_them() {
+    IssuedInvitationLink link = done(service(NOW).open(called("Farview")));
+    TenantSummary tenantSummary =
+        service(NOW).all().stream()
+            .filter(summary -> summary.id().equals(link.partnership()))
             .findFirst()
             .orElseThrow();
-    assertEquals("Farview", its.name());
+    assertEquals("Farview", tenantSummary.name());
     assertEquals(
-        Optional.empty(), casework().partnerships().caller(new Who(link.partnership(), ROBIN)));
+        Optional.empty(),
+        casework().partnerships().caller(new TenantUser(link.partnership(), ROBIN)));
     assertEquals(List.of(), casework().partnerships().of(ROBIN));
   }
 }

@@ -1,10 +1,10 @@
 package org.candour.deploy.opening;
 
-import static org.candour.deploy.opening.PolicyOffice.ANN;
-import static org.candour.deploy.opening.PolicyOffice.BEN;
-import static org.candour.deploy.opening.PolicyOffice.CAT;
-import static org.candour.deploy.opening.PolicyOffice.done;
-import static org.candour.deploy.opening.PolicyOffice.refused;
+import static org.candour.deploy.opening.PolicyEditingFixture.ANN;
+import static org.candour.deploy.opening.PolicyEditingFixture.BEN;
+import static org.candour.deploy.opening.PolicyEditingFixture.CAT;
+import static org.candour.deploy.opening.PolicyEditingFixture.done;
+import static org.candour.deploy.opening.PolicyEditingFixture.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,15 +13,15 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.policy.DraftView;
+import org.candour.casework.policy.RevertingVersion;
 import org.candour.casework.policy.TemplateView;
-import org.candour.casework.policy.Undoing;
 import org.candour.casework.policy.VersionView;
-import org.candour.casework.policy.VersionView.Stands;
+import org.candour.casework.policy.VersionView.Status;
 import org.candour.casework.record.PeopleHistory;
 import org.candour.casework.store.policy.DraftRow;
-import org.candour.journal.Happening;
+import org.candour.journal.JournalEvent;
 import org.candour.rule.Rule;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.AfterAll;
@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Test;
 class PolicyApprovalTest {
   private static final LocalDate TOMORROW = LocalDate.of(2026, 12, 22);
 
-  private static OwnDatabase own;
+  private static InstallationFixture own;
 
   @BeforeAll
   static void start() throws Exception {
-    own = OwnDatabase.start();
+    own = InstallationFixture.start();
   }
 
   @AfterAll
@@ -48,14 +48,15 @@ class PolicyApprovalTest {
   }
 
   @Test
-  void by_a_draft_that_a_second_person_approves_and_that_holds_from_its_day() {
-    PolicyOffice office =
-        PolicyOffice.open(own, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
+  void by_a_draft_that_a_second_person_approves_and_that_takes_effect_on_its_date() {
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(
+            own, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
     DraftView draft = office.renamed();
     assertFalse(draft.newest().changes().isEmpty(), "told in sentences");
     VersionView waits = done(office.sent(draft, TOMORROW));
-    assertEquals(Stands.WAITS, waits.stands());
-    assertEquals(Optional.empty(), office.versions().nobodyApproves(office.who(ANN), waits));
+    assertEquals(Status.WAITS, waits.stands());
+    assertEquals(Optional.empty(), office.versions().noApproverAdvice(office.who(ANN), waits));
 
     Command.ApproveVersion approve = new Command.ApproveVersion(waits.version(), waits.sha256());
     String self = refused(office.version(ANN, approve));
@@ -64,20 +65,21 @@ class PolicyApprovalTest {
         refused(office.version(BEN, new Command.ApproveVersion(waits.version(), "00ff")));
     assertTrue(other.contains("not the text that was sent"), other);
 
-    assertEquals(Stands.SCHEDULED, done(office.version(BEN, approve)).stands());
+    assertEquals(Status.SCHEDULED, done(office.version(BEN, approve)).stands());
     assertEquals(waits.version() - 1, office.inForce(), "nothing changes before its day");
     assertEquals(waits.version(), office.later(1).inForce());
     VersionView published = office.later(1).version(waits.version());
     assertEquals(waits.policy(), published.policy(), "exactly that text");
     PeopleHistory history = office.casework().record().ofPartnership(office.who(ANN)).orElseThrow();
     List<String> titles =
-        history.entries().stream().map(entry -> history.words().title(entry)).toList();
+        history.entries().stream().map(entry -> history.entryFormatter().title(entry)).toList();
     assertTrue(titles.get(titles.size() - 1).endsWith("approved and published"), titles::toString);
   }
 
   @Test
-  void not_for_a_day_that_has_come_or_is_anothers_and_a_version_ahead_can_be_withdrawn() {
-    PolicyOffice office = PolicyOffice.open(own, "dudley", "dudley-council", "business-manager");
+  void only_from_an_unused_future_date_and_an_upcoming_version_can_be_withdrawn() {
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(own, "dudley", "dudley-council", "business-manager");
     DraftView draft = office.renamed();
     String today = refused(office.sent(draft, LocalDate.of(2026, 12, 21)));
     assertTrue(today.contains("tomorrow at the earliest"), today);
@@ -91,14 +93,14 @@ class PolicyApprovalTest {
     assertTrue(lacks.contains("does not have its changes"), lacks);
 
     Command.WithdrawVersion withdraw = new Command.WithdrawVersion(first.version(), "Too soon.");
-    assertEquals(Stands.WITHDRAWN, done(office.version(BEN, withdraw)).stands());
+    assertEquals(Status.WITHDRAWN, done(office.version(BEN, withdraw)).stands());
     assertEquals(first.version() - 1, office.later(60).inForce(), "it never takes effect");
     VersionView next = done(office.sent(second, LocalDate.of(2027, 2, 1)));
     assertEquals(first.version() + 1, next.version(), "a number is not given twice");
 
     Command.ReturnVersion back =
         new Command.ReturnVersion(next.version(), next.sha256(), "The name is too long.");
-    assertEquals(Stands.RETURNED, done(office.version(BEN, back)).stands());
+    assertEquals(Status.RETURNED, done(office.version(BEN, back)).stands());
     DraftView open = office.casework().drafts().open(office.who(ANN)).orElseThrow();
     assertEquals(DraftRow.State.OPEN, open.draft().state());
     assertEquals(
@@ -131,35 +133,36 @@ class PolicyApprovalTest {
   }
 
   @Test
-  void with_a_mark_where_an_account_of_a_writers_name_approves_it() {
-    PolicyOffice office = PolicyOffice.begun(own, "hartshire");
+  void with_a_flag_if_the_approver_has_the_same_name_as_an_author() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "hartshire");
     Command.NamePerson same = new Command.NamePerson(CAT, "Ann Carter");
-    done(office.casework().people().on(office.who(ANN), same, Terms.now()));
+    done(office.casework().people().execute(office.who(ANN), same, CommandOptions.now()));
     VersionView waits = done(office.sent(office.renamed(), TOMORROW));
     List<String> before =
-        office.versions().one(office.who(CAT), waits.version()).orElseThrow().noted();
+        office.versions().find(office.who(CAT), waits.version()).orElseThrow().noted();
     assertTrue(before.get(0).startsWith("Somebody of the same name wrote in it"), before::toString);
     assertEquals(
-        List.of(), office.versions().one(office.who(BEN), waits.version()).orElseThrow().noted());
+        List.of(), office.versions().find(office.who(BEN), waits.version()).orElseThrow().noted());
     done(office.version(CAT, new Command.ApproveVersion(waits.version(), waits.sha256())));
     assertEquals(before, office.version(waits.version()).noted(), "for whoever looks later");
   }
 
   @Test
-  void and_is_told_where_everybody_who_could_approve_it_wrote_in_it() {
-    PolicyOffice office = PolicyOffice.begun(own, "lonelyshire");
+  void and_is_told_if_every_possible_approver_is_an_author() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "lonelyshire");
     DraftView draft = office.renamed();
     for (PersonId person : List.of(BEN, CAT)) {
-      draft = office.changed(person, draft, PolicyOffice.FIRST_NAME, "$1More $2");
+      draft = office.changed(person, draft, PolicyEditingFixture.FIRST_NAME, "$1More $2");
     }
     VersionView waits = done(office.sent(draft, TOMORROW));
-    String says = office.versions().nobodyApproves(office.who(ANN), waits).orElseThrow();
+    String says = office.versions().noApproverAdvice(office.who(ANN), waits).orElseThrow();
     assertTrue(says.contains("Appoint one more person to the business unit."), says);
   }
 
   @Test
-  void never_with_a_defect_or_an_example_that_expects_otherwise() {
-    PolicyOffice office = PolicyOffice.open(own, "kent", "county-council", "partnership-manager");
+  void never_with_a_validation_error_or_a_failing_example() {
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(own, "kent", "county-council", "partnership-manager");
     DraftView draft = office.renamed();
     DraftView broken =
         office.draft(
@@ -175,9 +178,10 @@ class PolicyApprovalTest {
 
   @Test
   void from_a_template_and_compared_with_it() {
-    PolicyOffice office = PolicyOffice.open(own, "mk-together", "mkcc", "mk-together-team");
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(own, "mk-together", "mkcc", "mk-together-team");
     List<TemplateView> templates = office.casework().templates().all(office.who(ANN));
-    assertEquals(OwnDatabase.TEXTS.templates().size(), templates.size());
+    assertEquals(InstallationFixture.TEXTS.templates().size(), templates.size());
     TemplateView first = templates.get(0);
     DraftView begun = office.begun(new Command.BeginWithTemplate(first.id()));
     assertEquals(first.policy(), begun.policy());
@@ -185,21 +189,22 @@ class PolicyApprovalTest {
     assertFalse(
         office.casework().versions().changes(office.who(ANN), begun).isEmpty(),
         "told against the version in force");
-    assertEquals(List.of(), office.casework().versions().against(office.who(ANN), begun.policy()));
+    assertEquals(List.of(), office.casework().versions().validate(office.who(ANN), begun.policy()));
   }
 
   @Test
   void with_a_warning_where_a_later_version_would_undo_it() {
-    PolicyOffice office = PolicyOffice.open(own, "kent", "county-council", "partnership-manager");
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(own, "kent", "county-council", "partnership-manager");
     DraftView big = office.renamed();
     VersionView later = done(office.sent(big, LocalDate.of(2027, 3, 1)));
     done(office.version(BEN, new Command.ApproveVersion(later.version(), later.sha256())));
-    assertEquals(List.of(), office.casework().versions().undoing(office.who(ANN), later));
+    assertEquals(List.of(), office.casework().versions().revertingVersions(office.who(ANN), later));
 
     DraftView urgent = office.renamed();
     assertEquals(
         List.of(),
-        office.casework().versions().undoing(office.who(ANN), urgent),
+        office.casework().versions().revertingVersions(office.who(ANN), urgent),
         "the later version has the same change");
     urgent =
         office.draft(
@@ -210,14 +215,17 @@ class PolicyApprovalTest {
                 urgent.policy().text().replaceFirst("(?s)(\nagencies:.*?name: )New", "$1Newest"),
                 urgent.policy().examples()));
     VersionView waits = done(office.sent(urgent, TOMORROW));
-    List<Undoing> undoing = office.casework().versions().undoing(office.who(BEN), waits);
-    assertEquals(List.of(later.version()), undoing.stream().map(Undoing::version).toList());
+    List<RevertingVersion> undoing =
+        office.casework().versions().revertingVersions(office.who(BEN), waits);
+    assertEquals(
+        List.of(later.version()), undoing.stream().map(RevertingVersion::version).toList());
     assertFalse(undoing.get(0).changes().isEmpty());
   }
 
   @Test
-  void and_confirms_how_it_reads_an_unclear_source_once() {
-    PolicyOffice office = PolicyOffice.open(own, "mk-together", "mkcc", "mk-together-team");
+  void and_confirms_its_interpretation_of_an_unclear_source_once() {
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(own, "mk-together", "mkcc", "mk-together-team");
     Rule read =
         office
             .casework()
@@ -236,7 +244,7 @@ class PolicyApprovalTest {
     PeopleHistory history = office.casework().record().ofPartnership(office.who(ANN)).orElseThrow();
     List<String> by =
         history.entries().stream()
-            .filter(entry -> entry.what() instanceof Happening.ReadingConfirmed)
+            .filter(entry -> entry.what() instanceof JournalEvent.ReadingConfirmed)
             .map(entry -> entry.stamp().by().person().value())
             .toList();
     assertEquals(List.of("ann"), by);

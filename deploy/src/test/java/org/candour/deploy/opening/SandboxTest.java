@@ -20,30 +20,30 @@ import java.util.function.Function;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.meetings.ComingRound;
-import org.candour.casework.people.FirstPeople;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.meetings.RecurringDutyProjector;
+import org.candour.casework.people.InitialAppointmentService;
 import org.candour.casework.policy.DraftView;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists;
-import org.candour.casework.request.Policies;
-import org.candour.casework.retention.RecordOf;
+import org.candour.casework.request.ListRows;
+import org.candour.casework.request.ReferenceDataCache;
+import org.candour.casework.retention.RetainedRecordId;
 import org.candour.casework.store.opening.ClosingRow;
-import org.candour.casework.store.opening.GoesBy;
+import org.candour.casework.store.opening.SandboxPolicyRef;
 import org.candour.casework.store.opening.SandboxRow;
 import org.candour.criteria.Value;
 import org.candour.deploy.database.DatabaseLogin;
-import org.candour.journal.Basis;
+import org.candour.journal.EntryBasis;
+import org.candour.operating.sandbox.SandboxService;
 import org.candour.operating.sandbox.SandboxState;
-import org.candour.operating.sandbox.Sandboxing;
-import org.candour.persistence.RecordCheck;
+import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.sql.Sql;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.time.Civil;
+import org.candour.time.AtInstant;
+import org.candour.time.LondonTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -58,21 +58,24 @@ class SandboxTest {
   private static final Instant NOW = Instant.parse("2026-06-01T09:00:00Z");
   private static final PersonId HANNAH = new PersonId("hannah");
 
-  private static OwnDatabase own;
+  private static InstallationFixture own;
 
   @BeforeAll
   static void start() throws Exception {
-    own = OwnDatabase.start();
-    PartnershipOpening opening =
-        new PartnershipOpening(own.store(), OwnDatabase.TEXTS, InstantSource.fixed(NOW));
+    own = InstallationFixture.start();
+    PartnershipProvisioner opening =
+        new PartnershipProvisioner(
+            own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
     opening
-        .shipped()
+        .bundled()
         .forEach(
-            p -> {
-              opening.open(p);
-              String post = opening.framework(p).running().iterator().next();
-              String agency = opening.framework(p).agencies().keySet().iterator().next();
-              opening.appoint(p, List.of(Holder.ofPost(HANNAH, "Hannah Frost", agency, post)));
+            partnership -> {
+              opening.open(partnership);
+              String post = opening.framework(partnership).running().iterator().next();
+              String agency = opening.framework(partnership).agencies().keySet().iterator().next();
+              opening.appoint(
+                  partnership,
+                  List.of(InitialAppointment.ofPost(HANNAH, "Hannah Frost", agency, post)));
             });
   }
 
@@ -81,15 +84,15 @@ class SandboxTest {
     own.close();
   }
 
-  private static Sandboxing sandboxing() {
+  private static SandboxService sandboxing() {
     InstantSource clock = InstantSource.fixed(NOW);
-    Policies policies = new Policies(OwnDatabase.TEXTS);
-    return new Sandboxing(
+    ReferenceDataCache policies = new ReferenceDataCache(InstallationFixture.TEXTS);
+    return new SandboxService(
         own.store(),
-        OwnDatabase.TEXTS,
+        InstallationFixture.TEXTS,
         new Casework(own.store(), policies, clock),
-        new FirstPeople(own.store(), policies, clock),
-        new ComingRound(own.store(), policies, clock),
+        new InitialAppointmentService(own.store(), policies, clock),
+        new RecurringDutyProjector(own.store(), policies, clock),
         clock);
   }
 
@@ -101,13 +104,13 @@ class SandboxTest {
   private static Caller hannah(String partnership) {
     return own.at(NOW)
         .partnerships()
-        .caller(new Who(new PartnershipId(partnership), HANNAH))
+        .caller(new TenantUser(new PartnershipId(partnership), HANNAH))
         .orElseThrow();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"dudley", "kent", "mk-together", "stockport"})
-  void has_somebody_for_nearly_every_post_and_seat(String partnership) {
+  void has_a_holder_for_nearly_every_post_and_seat(String partnership) {
     PartnershipId sandbox = done(sandboxing().begin(hannah(partnership)));
     assertTrue(sandbox.value().startsWith(partnership + "-sandbox"), sandbox.value());
     SandboxState state = sandboxing().enter(sandbox, HANNAH).orElseThrow();
@@ -129,11 +132,11 @@ class SandboxTest {
 
   @Test
   void goes_forward_by_its_own_clock_and_leaves_the_partnership_as_it_is() {
-    Sandboxing sandboxing = sandboxing();
+    SandboxService sandboxing = sandboxing();
     PartnershipId sandbox = done(sandboxing.begin(hannah("kent")));
     PersonId manager = new PersonId("partnership-manager");
-    assertTrue(sandboxing.play(sandbox, HANNAH, manager));
-    Who who = new Who(sandbox, manager);
+    assertTrue(sandboxing.actAs(sandbox, HANNAH, manager));
+    TenantUser who = new TenantUser(sandbox, manager);
     assertInstanceOf(
         Outcome.Done.class,
         own.at(NOW)
@@ -147,34 +150,36 @@ class SandboxTest {
                     Map.of(
                         "national-reference", new Value.Text("N-1"),
                         "initial-assessment", new Value.Text("Words."))),
-                new Terms(
-                    org.candour.journal.Basis.REPORT,
-                    Optional.of(new org.candour.time.At(NOW)),
+                new CommandOptions(
+                    org.candour.journal.EntryBasis.REPORT,
+                    Optional.of(new org.candour.time.AtInstant(NOW)),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty())));
-    Lists.WorkRow next = own.at(NOW).lists().work(who, false, 1).due().rows().get(0);
+    ListRows.WorkRow next = own.at(NOW).lists().work(who, false, 1).due().rows().get(0);
     assertFalse(next.overdue());
-    sandboxing.toTheNextDue(sandbox, manager);
-    sandboxing.toTheNextDue(sandbox, manager);
+    sandboxing.advanceToNextDeadline(sandbox, manager);
+    sandboxing.advanceToNextDeadline(sandbox, manager);
     SandboxState later = sandboxing.enter(sandbox, HANNAH).orElseThrow();
     assertTrue(later.now().isAfter(next.dueBefore()), later::toString);
     assertTrue(own.at(NOW).lists().work(who, false, 1).due().rows().get(0).overdue());
-    sandboxing.forward(sandbox, 7);
-    LocalDate day = Civil.dayOf(sandboxing.enter(sandbox, HANNAH).orElseThrow().now());
-    assertEquals(Civil.dayOf(later.now()).plusDays(7), day);
-    Who real = new Who(new PartnershipId("kent"), HANNAH);
+    sandboxing.advanceClock(sandbox, 7);
+    LocalDate day = LondonTime.dayOf(sandboxing.enter(sandbox, HANNAH).orElseThrow().now());
+    assertEquals(LondonTime.dayOf(later.now()).plusDays(7), day);
+    TenantUser real = new TenantUser(new PartnershipId("kent"), HANNAH);
     assertEquals(List.of(), own.at(NOW).lists().work(real, false, 1).due().rows());
   }
 
   @Test
-  void is_for_people_of_its_partnership_alone_who_are_somebody_else_there() {
+  void is_only_for_its_partnerships_users_who_act_as_other_people_there() {
     PartnershipId sandbox = done(sandboxing().begin(hannah("stockport")));
     PersonId eve = new PersonId("eve");
     assertEquals(Optional.empty(), sandboxing().enter(sandbox, eve));
-    assertFalse(sandboxing().play(sandbox, eve, new PersonId("anybody")));
-    assertFalse(sandboxing().play(sandbox, HANNAH, HANNAH), "she is none of its people");
-    assertEquals(Optional.empty(), own.at(NOW).partnerships().standing(new Who(sandbox, HANNAH)));
+    assertFalse(sandboxing().actAs(sandbox, eve, new PersonId("anybody")));
+    assertFalse(sandboxing().actAs(sandbox, HANNAH, HANNAH), "she is none of its people");
+    assertEquals(
+        Optional.empty(),
+        own.at(NOW).partnerships().resolveCaller(new TenantUser(sandbox, HANNAH)));
     assertEquals(Optional.empty(), sandboxing().enter(new PartnershipId("stockport"), HANNAH));
   }
 
@@ -188,7 +193,8 @@ class SandboxTest {
   }
 
   private static DraftView draft(Caller caller, Command.OnPolicy command) {
-    Outcome<DraftView> saved = own.at(NOW).drafts().on(caller.who(), command, Terms.now());
+    Outcome<DraftView> saved =
+        own.at(NOW).drafts().execute(caller.who(), command, CommandOptions.now());
     assertInstanceOf(Outcome.Done.class, saved, saved::toString);
     return own.at(NOW).drafts().open(caller.who()).orElseThrow();
   }
@@ -201,7 +207,7 @@ class SandboxTest {
   }
 
   @Test
-  void goes_by_a_draft_as_it_was_saved_last_and_by_none_with_a_defect() {
+  void uses_the_last_saved_draft_and_never_an_invalid_one() {
     Caller hannah = hannah("stockport");
     DraftView begun = draft(hannah, new Command.BeginDraft(Optional.empty(), Optional.empty()));
     String text = begun.policy().text();
@@ -210,17 +216,19 @@ class SandboxTest {
     PartnershipId sandbox = done(sandboxing().begin(hannah, saved.draft().id()));
     SandboxState state = sandboxing().enter(sandbox, HANNAH).orElseThrow();
     assertEquals(
-        new GoesBy(saved.draft().basedOn(), saved.draft().id(), 2, Optional.of(NOW)),
+        new SandboxPolicyRef(saved.draft().basedOn(), saved.draft().id(), 2, Optional.of(NOW)),
         state.goesBy());
-    assertEquals("your draft as saved on 1 June 2026 at 10am", SandboxState.words(state.goesBy()));
+    assertEquals(
+        "your draft as saved on 1 June 2026 at 10am", SandboxState.describe(state.goesBy()));
     Caller inside =
         own.at(NOW)
             .partnerships()
-            .caller(new Who(sandbox, state.plays().orElseThrow()))
+            .caller(new TenantUser(sandbox, state.plays().orElseThrow()))
             .orElseThrow();
     assertTrue(inside.runs(), "whoever opens it runs it");
-    String theirs = own.at(NOW).partnerships().frameworks(inside.who()).get(0).text().utf8();
-    assertEquals(named.replaceFirst("(?m)^partnership: .*$", "partnership: " + sandbox), theirs);
+    String sandboxPolicy = own.at(NOW).partnerships().frameworks(inside.who()).get(0).text().utf8();
+    assertEquals(
+        named.replaceFirst("(?m)^partnership: .*$", "partnership: " + sandbox), sandboxPolicy);
     assertEquals("Tried in a sandbox", inside.framework().name());
 
     DraftView worse = written(hannah, saved, named.replaceFirst("(?m)^bodies:", "boddies:"));
@@ -233,7 +241,7 @@ class SandboxTest {
   }
 
   @Test
-  void is_refused_in_words_to_a_partnership_that_is_closed() {
+  void is_refused_with_a_message_to_a_closed_partnership() {
     close("kent", 1, true);
     Outcome<PartnershipId> begun = sandboxing().begin(hannah("kent"));
     close("kent", 2, false);
@@ -245,13 +253,13 @@ class SandboxTest {
     own.store()
         .inTransaction(
             tx -> {
-              tx.openings().change(new PartnershipId(partnership), row);
+              tx.provisioning().recordClosing(new PartnershipId(partnership), row);
               return row;
             });
   }
 
   @Test
-  void is_entered_by_nobody_once_it_is_closed() {
+  void cannot_be_entered_once_it_is_closed() {
     Caller hannah = hannah("mk-together");
     PartnershipId sandbox = done(sandboxing().begin(hannah));
     assertTrue(sandboxing().close(hannah));
@@ -264,7 +272,7 @@ class SandboxTest {
   /** Opens a sandbox, and refers a case that holds the name, with a private note on it. */
   private static PartnershipId withCaseAbout(String name) {
     PartnershipId sandbox = done(sandboxing().begin(hannah("kent")));
-    Who manager = new Who(sandbox, new PersonId("partnership-manager"));
+    TenantUser manager = new TenantUser(sandbox, new PersonId("partnership-manager"));
     Command.Refer referral =
         new Command.Refer(
             "rapid-review",
@@ -275,10 +283,10 @@ class SandboxTest {
                 new Value.Text("N-1"),
                 "initial-assessment",
                 new Value.Text(name)));
-    Terms reported =
-        new Terms(
-            Basis.REPORT,
-            Optional.of(new At(NOW)),
+    CommandOptions reported =
+        new CommandOptions(
+            EntryBasis.REPORT,
+            Optional.of(new AtInstant(NOW)),
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
@@ -289,11 +297,15 @@ class SandboxTest {
     assertThat(
             own.at(NOW)
                 .notes()
-                .keep(manager, reference, "note", "Ring Ida.", Optional.empty(), false))
+                .save(manager, reference, "note", "Ring Ida.", Optional.empty(), false))
         .isPresent();
     own.at(NOW)
         .retention()
-        .on(manager, new RecordOf.Case(reference), new Command.PlaceHold("Practice."), Terms.now());
+        .execute(
+            manager,
+            new RetainedRecordId.Case(reference),
+            new Command.PlaceHold("Practice."),
+            CommandOptions.now());
     return sandbox;
   }
 
@@ -327,7 +339,9 @@ class SandboxTest {
     assertTrue(sandboxing().close(hannah("kent")));
     for (PartnershipId sandbox : sandboxes) {
       assertThat(personalRows(sandbox)).isZero();
-      assertThat(withSql(sql -> RecordCheck.check(sql, sandbox, own.headsFolder())).faults())
+      assertThat(
+              withSql(sql -> AuditTrailCheckCommand.check(sql, sandbox, own.headsFolder()))
+                  .faults())
           .isEmpty();
     }
     assertThat(personalRows(kent)).isPositive().isEqualTo(real);

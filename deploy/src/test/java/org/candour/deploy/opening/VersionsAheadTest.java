@@ -1,11 +1,11 @@
 package org.candour.deploy.opening;
 
-import static org.candour.deploy.opening.PolicyOffice.ANN;
-import static org.candour.deploy.opening.PolicyOffice.BEN;
-import static org.candour.deploy.opening.PolicyOffice.CAT;
-import static org.candour.deploy.opening.PolicyOffice.FIRST_NAME;
-import static org.candour.deploy.opening.PolicyOffice.done;
-import static org.candour.deploy.opening.PolicyOffice.refused;
+import static org.candour.deploy.opening.PolicyEditingFixture.ANN;
+import static org.candour.deploy.opening.PolicyEditingFixture.BEN;
+import static org.candour.deploy.opening.PolicyEditingFixture.CAT;
+import static org.candour.deploy.opening.PolicyEditingFixture.FIRST_NAME;
+import static org.candour.deploy.opening.PolicyEditingFixture.done;
+import static org.candour.deploy.opening.PolicyEditingFixture.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,13 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.candour.casework.command.Command;
-import org.candour.casework.mail.OutgoingMail;
-import org.candour.casework.mail.WrittenMail;
+import org.candour.casework.mail.MailOutbox;
+import org.candour.casework.mail.RenderedMail;
 import org.candour.casework.policy.DraftView;
-import org.candour.casework.policy.Kept;
+import org.candour.casework.policy.InheritedChanges;
 import org.candour.casework.policy.VersionView;
-import org.candour.casework.policy.VersionView.Stands;
-import org.candour.casework.request.Policies;
+import org.candour.casework.policy.VersionView.Status;
+import org.candour.casework.request.ReferenceDataCache;
 import org.candour.casework.store.PersonRow;
 import org.candour.casework.store.policy.ChangedSentence;
 import org.candour.tenancy.PersonId;
@@ -42,11 +42,11 @@ class VersionsAheadTest {
   private static final LocalDate FEBRUARY = LocalDate.of(2027, 2, 1);
   private static final LocalDate MARCH = LocalDate.of(2027, 3, 1);
 
-  private static OwnDatabase own;
+  private static InstallationFixture own;
 
   @BeforeAll
   static void start() throws Exception {
-    own = OwnDatabase.start();
+    own = InstallationFixture.start();
   }
 
   @AfterAll
@@ -54,13 +54,13 @@ class VersionsAheadTest {
     own.close();
   }
 
-  private static VersionView schools(PolicyOffice office) {
+  private static VersionView schools(PolicyEditingFixture office) {
     return office.approved(
         office.changed(ANN, office.begun(office.inForce()), "Schools and colleges", "All schools"),
         FEBRUARY);
   }
 
-  private static DraftView hospitals(PolicyOffice office, int version) {
+  private static DraftView hospitals(PolicyEditingFixture office, int version) {
     return office.changed(ANN, office.begun(version), "name: Hospitals", "name: Hospital trusts");
   }
 
@@ -70,20 +70,21 @@ class VersionsAheadTest {
 
   @Test
   void keep_the_changes_of_one_that_is_withdrawn_and_those_concerned_are_told() {
-    PolicyOffice office = PolicyOffice.begun(own, "northshire");
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
     VersionView schools = schools(office);
     VersionView hospitals = office.approved(hospitals(office, schools.version()), MARCH);
 
-    List<Kept> before = office.versions().keep(office.who(ANN), schools);
-    assertEquals(List.of(hospitals.version()), before.stream().map(Kept::version).toList());
-    assertEquals(Optional.empty(), office.versions().keptIn(office.who(BEN), hospitals));
+    List<InheritedChanges> before = office.versions().survivingChanges(office.who(ANN), schools);
+    assertEquals(
+        List.of(hospitals.version()), before.stream().map(InheritedChanges::version).toList());
+    assertEquals(Optional.empty(), office.versions().inheritedChanges(office.who(BEN), hospitals));
     assertEquals(List.of(), office.versions().toLookAt(office.who(BEN)));
 
     office.withdrawn(schools);
-    Kept kept =
+    InheritedChanges kept =
         office
             .versions()
-            .keptIn(office.who(BEN), office.version(hospitals.version()))
+            .inheritedChanges(office.who(BEN), office.version(hospitals.version()))
             .orElseThrow();
     assertEquals(before, List.of(kept));
     assertEquals(1, kept.changes().size(), kept::toString);
@@ -94,8 +95,8 @@ class VersionsAheadTest {
   }
 
   @Test
-  void are_told_against_what_holds_until_their_day_whatever_they_were_made_from() {
-    PolicyOffice office = PolicyOffice.begun(own, "southshire");
+  void are_compared_with_the_version_they_replace_whatever_they_were_based_on() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "southshire");
     VersionView schools = schools(office);
     VersionView waits = done(office.sent(hospitals(office, schools.version()), MARCH));
     assertEquals(schools.version(), waits.basedOn());
@@ -105,12 +106,12 @@ class VersionsAheadTest {
     VersionView still = office.version(waits.version());
     assertEquals(office.inForce(), still.basedOn());
     assertEquals(2, differs(office, still).size(), "both come with it now");
-    assertTrue(office.versions().keptIn(office.who(BEN), still).isPresent());
+    assertTrue(office.versions().inheritedChanges(office.who(BEN), still).isPresent());
     Command.ApproveVersion approve = new Command.ApproveVersion(still.version(), still.sha256());
-    assertEquals(Stands.SCHEDULED, done(office.version(BEN, approve)).stands());
+    assertEquals(Status.SCHEDULED, done(office.version(BEN, approve)).stands());
   }
 
-  private static List<ChangedSentence> differs(PolicyOffice office, VersionView version) {
+  private static List<ChangedSentence> differs(PolicyEditingFixture office, VersionView version) {
     return office
         .versions()
         .changes(office.who(BEN), version.basedOn(), version.policy().orElseThrow().text());
@@ -118,7 +119,7 @@ class VersionsAheadTest {
 
   @Test
   void leave_it_to_a_draft_whether_the_changes_of_one_that_was_withdrawn_stay() {
-    PolicyOffice office = PolicyOffice.begun(own, "westshire");
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "westshire");
     VersionView schools = schools(office);
     DraftView draft = hospitals(office, schools.version());
     assertFalse(draft.keepsWithdrawn());
@@ -129,7 +130,8 @@ class VersionsAheadTest {
     assertFalse(after.newer());
     assertEquals(2, office.versions().changes(office.who(ANN), after).size());
     VersionView both = office.approved(after, MARCH);
-    assertEquals(Optional.empty(), office.versions().keptIn(office.who(BEN), both), "meant so");
+    assertEquals(
+        Optional.empty(), office.versions().inheritedChanges(office.who(BEN), both), "meant so");
 
     office.withdrawn(both);
     DraftView again = office.begun(both.version());
@@ -140,7 +142,7 @@ class VersionsAheadTest {
 
   @Test
   void can_be_sent_again_without_the_changes_of_one_that_was_withdrawn() {
-    PolicyOffice office = PolicyOffice.begun(own, "eastshire");
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "eastshire");
     VersionView schools = schools(office);
     VersionView hospitals = office.approved(hospitals(office, schools.version()), MARCH);
     office.withdrawn(schools);
@@ -158,7 +160,7 @@ class VersionsAheadTest {
 
   @Test
   void do_not_bring_forward_what_another_is_to_change_later() {
-    PolicyOffice office = PolicyOffice.begun(own, "midshire");
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "midshire");
     VersionView schools = schools(office);
     DraftView draft = hospitals(office, schools.version());
     String early = refused(office.sent(draft, LocalDate.of(2027, 1, 4)));
@@ -170,7 +172,7 @@ class VersionsAheadTest {
 
   @Test
   void can_have_another_between_them() {
-    PolicyOffice office = PolicyOffice.begun(own, "farshire");
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "farshire");
     int first = office.inForce();
     VersionView march =
         office.approved(
@@ -191,8 +193,8 @@ class VersionsAheadTest {
 
   /** A returned version frees its number for the next one submitted. */
   @Test
-  void are_approved_by_whoever_wrote_in_another_of_the_same_number() {
-    PolicyOffice office = PolicyOffice.begun(own, "upshire");
+  void can_be_approved_by_an_author_of_a_returned_version_with_the_same_number() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "upshire");
     DraftView bens =
         office.changed(BEN, office.begun(office.inForce()), "name: Hospitals", "name: Trusts");
     VersionView first = done(office.sent(bens, FEBRUARY));
@@ -204,36 +206,37 @@ class VersionsAheadTest {
 
     VersionView second = done(office.sent(office.renamed(), FEBRUARY));
     assertEquals(first.version(), second.version());
-    assertTrue(office.versions().one(office.who(BEN), second.version()).orElseThrow().approves());
-    assertEquals(Stands.SCHEDULED, done(office.version(BEN, approval(second))).stands());
+    assertTrue(office.versions().find(office.who(BEN), second.version()).orElseThrow().approves());
+    assertEquals(Status.SCHEDULED, done(office.version(BEN, approval(second))).stands());
   }
 
   /** Returns the emails sent a few minutes later, as text by recipient. */
-  private static Map<String, String> mails(PolicyOffice office) {
-    OutgoingMail outgoing =
-        new OutgoingMail(
+  private static Map<String, String> mails(PolicyEditingFixture office) {
+    MailOutbox outgoing =
+        new MailOutbox(
             own.store(),
-            new Policies(OwnDatabase.TEXTS),
+            new ReferenceDataCache(InstallationFixture.TEXTS),
             InstantSource.fixed(office.now().plus(Duration.ofMinutes(5))));
     Map<String, String> mails = new TreeMap<>();
-    for (Optional<WrittenMail> next = outgoing.next(office.p());
+    for (Optional<RenderedMail> next = outgoing.next(office.p());
         next.isPresent();
         next = outgoing.next(office.p())) {
       mails.put(next.get().person().value(), next.get().parts().toString());
-      outgoing.sent(next.get());
+      outgoing.markSent(next.get());
     }
     return mails;
   }
 
   @Test
-  void are_told_of_by_mail_to_whoever_approves_wrote_or_approved_them() {
-    PolicyOffice office = PolicyOffice.begun(own, "downshire");
+  void are_announced_by_mail_to_their_approvers_and_authors() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "downshire");
     own.store()
         .inTransaction(
             tx -> {
               for (PersonId person : List.of(ANN, BEN, CAT)) {
                 Optional<String> address = Optional.of(person.value() + "@example.org");
-                tx.appointments().know(office.p(), new PersonRow(person, "Somebody", address));
+                tx.appointments()
+                    .upsertPerson(office.p(), new PersonRow(person, "Somebody", address));
               }
               return office;
             });

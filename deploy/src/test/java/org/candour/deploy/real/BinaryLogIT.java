@@ -25,11 +25,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.candour.casework.store.PersonRow;
-import org.candour.config.published.PublishedPolicies;
-import org.candour.deploy.opening.PartnershipOpening;
-import org.candour.persistence.OpenStore;
+import org.candour.config.published.YamlPolicyTexts;
+import org.candour.deploy.opening.PartnershipProvisioner;
+import org.candour.persistence.CloseableStore;
 import org.candour.persistence.Schema;
-import org.candour.persistence.Stores;
+import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.persistence.whole.DatabaseBackup;
 import org.candour.persistence.whole.DatabaseRestore;
 import org.candour.tenancy.PartnershipId;
@@ -51,12 +51,13 @@ class BinaryLogIT {
 
   /** Nothing is lost or duplicated, even if it was written during the backup. */
   @Test
-  void come_to_the_last_second_together() throws Exception {
-    try (LoggingServer from = LoggingServer.start(programs);
-        LoggingServer to = LoggingServer.start(programs)) {
-      Schema.bringUp(from.url(), LoggingServer.OWNER, LoggingServer.PASSWORD, "candour_app", "app");
-      try (OpenStore store = Stores.open(from.url(), "candour_app", "app", WRITERS)) {
-        new PartnershipOpening(store, new PublishedPolicies(), InstantSource.system()).open(KENT);
+  void together_restore_to_the_last_second() throws Exception {
+    try (BinlogServer from = BinlogServer.start(programs);
+        BinlogServer to = BinlogServer.start(programs)) {
+      Schema.bringUp(from.url(), BinlogServer.OWNER, BinlogServer.PASSWORD, "candour_app", "app");
+      try (CloseableStore store =
+          StandaloneStoreFactory.open(from.url(), "candour_app", "app", WRITERS)) {
+        new PartnershipProvisioner(store, new YamlPolicyTexts(), InstantSource.system()).open(KENT);
         AtomicBoolean enough = new AtomicBoolean();
         ExecutorService people = Executors.newFixedThreadPool(WRITERS);
         List<Future<Integer>> all = new ArrayList<>();
@@ -68,36 +69,36 @@ class BinaryLogIT {
         assertEquals("0", backup(from));
         Thread.sleep(500);
         enough.set(true);
-        for (Future<Integer> one : all) {
-          assertTrue(one.get() > 0);
+        for (Future<Integer> future : all) {
+          assertTrue(future.get() > 0);
         }
         people.shutdown();
       }
       assertEquals("0", restore(to));
-      assertTrue(!sums(from).equals(sums(to)), "something was written since the backup");
-      to.goOn(binlog, from, where(from));
-      assertEquals(sums(from), sums(to));
+      assertTrue(!checksums(from).equals(checksums(to)), "something was written since the backup");
+      to.replay(binlog, from, logPosition(from));
+      assertEquals(checksums(from), checksums(to));
     }
   }
 
-  private static int write(OpenStore store, String name, AtomicBoolean enough) {
+  private static int write(CloseableStore store, String name, AtomicBoolean enough) {
     int written = 0;
     while (!enough.get()) {
       PersonId person = new PersonId(name + "-" + written++);
-      store.untilDone(
+      store.inTransactionWithRetry(
           tx -> {
-            tx.appointments().know(KENT, new PersonRow(person, "Somebody"));
+            tx.appointments().upsertPerson(KENT, new PersonRow(person, "Somebody"));
             return tx.leases().tryLease(name, name, Duration.ofSeconds(1));
           });
     }
     return written;
   }
 
-  private String backup(LoggingServer from) {
+  private String backup(BinlogServer from) {
     return DatabaseBackup.run(
         from.url(),
-        LoggingServer.OWNER,
-        LoggingServer.PASSWORD,
+        BinlogServer.OWNER,
+        BinlogServer.PASSWORD,
         folder.resolve("backup").toString(),
         folder.resolve("heads").toString(),
         "no-keys",
@@ -105,11 +106,11 @@ class BinaryLogIT {
         "none");
   }
 
-  private String restore(LoggingServer to) {
+  private String restore(BinlogServer to) {
     return DatabaseRestore.run(
         to.url(),
-        LoggingServer.OWNER,
-        LoggingServer.PASSWORD,
+        BinlogServer.OWNER,
+        BinlogServer.PASSWORD,
         folder.resolve("backup").toString(),
         folder.resolve("heads").toString(),
         "no-keys",
@@ -118,7 +119,7 @@ class BinaryLogIT {
   }
 
   /** Returns the log position recorded in the backup and the log files from there on. */
-  private List<String> where(LoggingServer from) throws IOException {
+  private List<String> logPosition(BinlogServer from) throws IOException {
     JsonNode log =
         new ObjectMapper().readTree(folder.resolve("backup/backup.json").toFile()).path("log");
     List<String> where = new ArrayList<>();
@@ -137,10 +138,10 @@ class BinaryLogIT {
     return where;
   }
 
-  private static Map<String, String> sums(LoggingServer server) throws SQLException {
+  private static Map<String, String> checksums(BinlogServer server) throws SQLException {
     Map<String, String> sums = new TreeMap<>();
     try (Connection owner =
-            DriverManager.getConnection(server.url(), LoggingServer.OWNER, LoggingServer.PASSWORD);
+            DriverManager.getConnection(server.url(), BinlogServer.OWNER, BinlogServer.PASSWORD);
         Statement statement = owner.createStatement()) {
       for (String table : List.of("person", "lease", "partnership", "framework", "calendar")) {
         try (var row = statement.executeQuery("checksum table " + table)) {

@@ -36,12 +36,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.candour.casework.secret.Secret;
-import org.candour.casework.store.LostRace;
-import org.candour.deploy.callbacks.ToldServer;
-import org.candour.persistence.OpenStore;
-import org.candour.persistence.Stores;
+import org.candour.casework.store.WriteConflictException;
+import org.candour.deploy.callbacks.FakeWebhookReceiver;
+import org.candour.persistence.CloseableStore;
+import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.signin.SessionLimits;
-import org.candour.signin.Sessions;
+import org.candour.signin.SessionService;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.AfterAll;
@@ -71,25 +71,25 @@ class ClusterIT {
   private final Map<String, String> settings = new HashMap<>();
   private final List<ServiceNode> nodes = new ArrayList<>();
   private GaleraCluster databases;
-  private Issuer issuer;
-  private ToldServer told;
+  private FakeTokenIssuer issuer;
+  private FakeWebhookReceiver told;
 
   @BeforeAll
   void start() throws Exception {
     Files.createDirectories(folder);
     databases = GaleraCluster.start(folder.resolve("databases"));
-    issuer = Issuer.start();
-    told = ToldServer.start();
+    issuer = FakeTokenIssuer.start();
+    told = FakeWebhookReceiver.start();
     settings.putAll(issuer.settings());
     settings.putAll(keys());
     settings.put("CANDOUR_HEADS_FOLDER", folder.resolve("heads").toAbsolutePath().toString());
     settings.put("CANDOUR_HEADS_SECONDS", "10");
     settings.put("CANDOUR_ADDRESS_PUBLIC", "https://candour.example.org");
     settings.put("CANDOUR_CALLBACKS_INSIDE", "127.0.0.1");
-    settings.put("CANDOUR_PARTNERSHIPS", RealService.PARTNERSHIP);
+    settings.put("CANDOUR_PARTNERSHIPS", ProductionLikeService.PARTNERSHIP);
     List<String> operators = new ArrayList<>();
-    for (String one : List.of(PROGRAMS, PEOPLE).stream().flatMap(List::stream).toList()) {
-      operators.add(RealService.PARTNERSHIP + "=" + one + " Somebody");
+    for (String person : List.of(PROGRAMS, PEOPLE).stream().flatMap(List::stream).toList()) {
+      operators.add(ProductionLikeService.PARTNERSHIP + "=" + person + " Somebody");
     }
     settings.put("CANDOUR_OPERATORS", String.join(",", operators));
     for (int i = 0; i < 2; i++) {
@@ -140,7 +140,7 @@ class ClusterIT {
   }
 
   @Test
-  void how_often_somebody_asks_is_counted_for_all_nodes_together() throws Exception {
+  void rate_limits_are_shared_by_all_nodes() throws Exception {
     HttpClient http = HttpClient.newHttpClient();
     Instant begun = Instant.now();
     int asked = 0;
@@ -168,19 +168,20 @@ class ClusterIT {
    * statement.
    */
   @Test
-  void a_transaction_that_the_cluster_undid_goes_no_further() throws SQLException {
-    PartnershipId p = new PartnershipId(RealService.PARTNERSHIP);
-    try (OpenStore one = store(0);
-        OpenStore other = store(1)) {
+  void a_transaction_that_the_cluster_rolled_back_goes_no_further() throws SQLException {
+    PartnershipId partnership = new PartnershipId(ProductionLikeService.PARTNERSHIP);
+    try (CloseableStore closeableStore = store(0);
+        CloseableStore other = store(1)) {
       assertThrows(
-          LostRace.class,
+          WriteConflictException.class,
           () ->
-              one.inTransaction(
+              closeableStore.inTransaction(
                   tx -> {
-                    tx.cases().nextReference(p, 2001);
-                    other.untilDone(its -> its.cases().nextReference(p, 2001));
+                    tx.cases().nextReference(partnership, 2001);
+                    other.inTransactionWithRetry(
+                        otherTx -> otherTx.cases().nextReference(partnership, 2001));
                     LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); // wait for replication
-                    return tx.cases().byId(p, "none");
+                    return tx.cases().byId(partnership, "none");
                   }));
     } finally { // a number without its case would fail audit trail verification
       try (Connection owner = databases.asOwner();
@@ -190,23 +191,27 @@ class ClusterIT {
     }
   }
 
-  private OpenStore store(int server) {
-    return Stores.open(
-        databases.url(server), ForeignDatabase.RUNTIME, ForeignDatabase.RUNTIME_PASSWORD, 1);
+  private CloseableStore store(int server) {
+    return StandaloneStoreFactory.open(
+        databases.url(server),
+        ExternalDatabaseFixture.RUNTIME,
+        ExternalDatabaseFixture.RUNTIME_PASSWORD,
+        1);
   }
 
   @Test
   void nothing_is_lost_when_a_node_of_either_kind_dies() throws Exception {
-    Balancer balancer = new Balancer(nodes.stream().map(ServiceNode::address).toList());
-    Acknowledged acknowledged = new Acknowledged();
+    RoundRobinBalancer balancer =
+        new RoundRobinBalancer(nodes.stream().map(ServiceNode::address).toList());
+    AcknowledgedWrites acknowledged = new AcknowledgedWrites();
     AtomicBoolean enough = new AtomicBoolean();
-    tellMe(balancer);
+    registerWebhook(balancer);
     String first = user(balancer, PROGRAMS.get(0), acknowledged, enough).refer();
     int more = entries().get(first) - 1; // a referral is more than one entry
     ExecutorService threads = Executors.newCachedThreadPool();
     List<Future<Boolean>> all = new ArrayList<>();
     for (String program : PROGRAMS) {
-      all.add(threads.submit(user(balancer, program, acknowledged, enough).program()));
+      all.add(threads.submit(user(balancer, program, acknowledged, enough).apiClient()));
     }
     for (String person : PEOPLE) {
       all.add(threads.submit(user(balancer, person, acknowledged, enough).reader(session(person))));
@@ -215,21 +220,21 @@ class ClusterIT {
     try {
       if (System.getProperty(BEFORE) != null) {
         for (ServiceNode node : nodes) { // as the documentation prescribes for an upgrade
-          balancer.without(node.address(), node::startAgain);
+          balancer.without(node.address(), node::restart);
         }
       }
-      nodes.get(0).startAgain(); // and one restart without telling the proxy
+      nodes.get(0).restart(); // and one restart without telling the proxy
       for (int i = 0; i < DEATHS && all.stream().noneMatch(Future::isDone); i++) {
         Thread.sleep(2_000);
         acknowledged.gap();
-        String died = dies(i);
+        String died = killAndRestart(i);
         gaps.merge(died, acknowledged.gap(), (a, b) -> a.compareTo(b) > 0 ? a : b);
       }
     } finally {
       enough.set(true);
     }
-    for (Future<Boolean> one : all) {
-      one.get();
+    for (Future<Boolean> future : all) {
+      future.get();
     }
     threads.shutdown();
     System.out.println(
@@ -241,31 +246,34 @@ class ClusterIT {
             acknowledged.writes(),
             gaps,
             balancer.longest(),
-            balancer.again()));
-    Map<String, Integer> there = entries();
-    there.replaceAll((reference, count) -> count - more);
-    assertEquals(acknowledged.entries(), there, "acknowledged, and there");
+            balancer.retries()));
+    Map<String, Integer> stored = entries();
+    stored.replaceAll((reference, count) -> count - more);
+    assertEquals(acknowledged.entries(), stored, "acknowledged, and there");
     Set<String> lost = new HashSet<>(acknowledged.notes().keySet());
     lost.removeAll(notes());
     assertEquals(Set.of(), lost);
-    tellsOnce(acknowledged.entries().keySet());
+    assertDeliveredOnce(acknowledged.entries().keySet());
     assertEquals("", verified());
   }
 
   private ClusterUser user(
-      Balancer service, String person, Acknowledged acknowledged, AtomicBoolean enough) {
+      RoundRobinBalancer service,
+      String person,
+      AcknowledgedWrites acknowledged,
+      AtomicBoolean enough) {
     return new ClusterUser(service, issuer, person, acknowledged, enough);
   }
 
   /** Kills each database server and service node in turn, restarting it before the next. */
-  private String dies(int turn) throws Exception {
+  private String killAndRestart(int turn) throws Exception {
     int which = turn % (GaleraCluster.SIZE + nodes.size());
     if (which % 2 == 0) {
       GaleraServer server = databases.servers().get(which / 2);
       server.kill();
       Thread.sleep(8_000); // the others continue without it
-      server.startAgain();
-      databases.awaitWhole();
+      server.restart();
+      databases.awaitAllMembers();
       return "database";
     }
     ServiceNode node = nodes.get(which / 2);
@@ -277,35 +285,35 @@ class ClusterIT {
 
   /** Creates a session, as signing in with a browser does. */
   private Secret session(String person) {
-    try (OpenStore store = store(0)) {
+    try (CloseableStore store = store(0)) {
       SessionLimits limits = new SessionLimits(LASTS, LASTS, Duration.ofMinutes(5), LASTS);
-      return new Sessions(store, InstantSource.system(), limits)
+      return new SessionService(store, InstantSource.system(), limits)
           .begin(new PersonId(person), Optional.empty());
     }
   }
 
-  private List<String> ask(String question) throws SQLException {
+  private List<String> query(String sql) throws SQLException {
     try (Connection owner = databases.asOwner()) {
-      return ForeignDatabase.firstColumn(owner, question);
+      return ExternalDatabaseFixture.firstColumn(owner, sql);
     }
   }
 
   /** Returns the number of entries of each case. */
   private Map<String, Integer> entries() throws SQLException {
     Map<String, Integer> entries = new HashMap<>();
-    for (String one :
-        ask(
+    for (String row :
+        query(
             "select concat(c.reference, ' ', count(*)) from review_case c join journal_entry e"
                 + " on e.partnership = c.partnership and e.subject = c.id group by c.reference")) {
-      int space = one.indexOf(' ');
-      entries.put(one.substring(0, space), Integer.parseInt(one.substring(space + 1)));
+      int space = row.indexOf(' ');
+      entries.put(row.substring(0, space), Integer.parseInt(row.substring(space + 1)));
     }
     return entries;
   }
 
   private Set<String> notes() throws SQLException {
     Set<String> notes = new HashSet<>();
-    for (String about : ask("select about from own_note")) {
+    for (String about : query("select about from own_note")) {
       notes.add(about.substring(about.indexOf('/') + 1));
     }
     return notes;
@@ -313,25 +321,25 @@ class ClusterIT {
 
   // --- a job that runs on one node at a time: webhook delivery for each case ---
 
-  private void tellMe(Balancer balancer) throws Exception {
+  private void registerWebhook(RoundRobinBalancer balancer) throws Exception {
     int answered =
         balancer
             .send(
-                "/api/partnerships/" + RealService.PARTNERSHIP + "/callbacks",
+                "/api/partnerships/" + ProductionLikeService.PARTNERSHIP + "/callbacks",
                 HttpRequest.newBuilder()
                     .header("Authorization", "Bearer " + issuer.token(PROGRAMS.get(0)))
                     .header("Content-Type", "application/json")
                     .POST(
                         BodyPublishers.ofString(
                             "{\"address\": \""
-                                + told.address()
+                                + told.url()
                                 + "\", \"kinds\": [\"case-referred\"]}")))
             .statusCode();
     assertEquals(201, answered);
   }
 
   /** A message claimed by a failed node is delivered later by another, under the same id. */
-  private void tellsOnce(Set<String> references) throws InterruptedException {
+  private void assertDeliveredOnce(Set<String> references) throws InterruptedException {
     int mostLate = DEATHS;
     Instant last = Instant.now().plusSeconds(90);
     while (ids().size() < references.size() - mostLate && Instant.now().isBefore(last)) {
@@ -339,17 +347,19 @@ class ClusterIT {
     }
     Map<String, Set<String>> ids = ids();
     assertTrue(ids.size() >= references.size() - mostLate, ids.size() + " of " + references.size());
-    ids.values().removeIf(its -> its.size() == 1);
+    ids.values().removeIf(messageIds -> messageIds.size() == 1);
     assertEquals(Map.of(), ids, "told twice as if it were two things");
-    assertTrue(told.told().size() <= references.size() + DEATHS, "told again without a reason");
+    assertTrue(told.received().size() <= references.size() + DEATHS, "told again without a reason");
   }
 
   /** Returns the webhook message ids received for each case. */
   private Map<String, Set<String>> ids() {
     Map<String, Set<String>> ids = new HashMap<>();
-    for (ToldServer.Told one : told.told()) {
-      String reference = one.body().replaceFirst("(?s).*\"reference\":\"([^\"]+)\".*", "$1");
-      ids.computeIfAbsent(reference, its -> new HashSet<>()).add(one.header("webhook-id"));
+    for (FakeWebhookReceiver.ReceivedRequest receivedRequest : told.received()) {
+      String reference =
+          receivedRequest.body().replaceFirst("(?s).*\"reference\":\"([^\"]+)\".*", "$1");
+      ids.computeIfAbsent(reference, key -> new HashSet<>())
+          .add(receivedRequest.header("webhook-id"));
     }
     return ids;
   }
@@ -364,8 +374,8 @@ class ClusterIT {
             Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString(),
             "verify");
     command.environment().putAll(on(0));
-    Path said = folder.resolve("verified.txt");
-    int ended = command.redirectErrorStream(true).redirectOutput(said.toFile()).start().waitFor();
-    return ended == 0 ? "" : Files.readString(said);
+    Path path = folder.resolve("verified.txt");
+    int ended = command.redirectErrorStream(true).redirectOutput(path.toFile()).start().waitFor();
+    return ended == 0 ? "" : Files.readString(path);
   }
 }

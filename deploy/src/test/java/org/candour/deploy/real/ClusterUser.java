@@ -17,25 +17,26 @@ import org.candour.casework.secret.Secret;
  * unexpected response ends the run.
  */
 final class ClusterUser {
-  private static final String CASES = "/api/partnerships/" + RealService.PARTNERSHIP + "/cases";
-  private static final String PAGES = "/p/" + RealService.PARTNERSHIP;
+  private static final String CASES =
+      "/api/partnerships/" + ProductionLikeService.PARTNERSHIP + "/cases";
+  private static final String PAGES = "/p/" + ProductionLikeService.PARTNERSHIP;
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int ENTRIES = 8;
 
   /** The rate limit allows a sustained rate of one referral per second. */
   private static final long PAUSE = 150;
 
-  private final Balancer service;
-  private final Issuer issuer;
+  private final RoundRobinBalancer service;
+  private final FakeTokenIssuer issuer;
   private final String person;
-  private final Acknowledged acknowledged;
+  private final AcknowledgedWrites acknowledged;
   private final AtomicBoolean enough;
 
   ClusterUser(
-      Balancer service,
-      Issuer issuer,
+      RoundRobinBalancer service,
+      FakeTokenIssuer issuer,
       String person,
-      Acknowledged acknowledged,
+      AcknowledgedWrites acknowledged,
       AtomicBoolean enough) {
     this.service = service;
     this.issuer = issuer;
@@ -45,7 +46,7 @@ final class ClusterUser {
   }
 
   /** Returns an API client task that refers cases and records an entry in each. */
-  Callable<Boolean> program() {
+  Callable<Boolean> apiClient() {
     return () -> {
       while (!enough.get()) {
         String reference = refer();
@@ -55,7 +56,7 @@ final class ClusterUser {
           post(CASES + "/" + reference + "/entries", facts, 200);
           acknowledged.entry(reference);
         }
-        must(service.send(CASES + "/" + reference, authorized()), 200);
+        expectStatus(service.send(CASES + "/" + reference, authorized()), 200);
       }
       return true;
     };
@@ -74,7 +75,7 @@ final class ClusterUser {
   /** Posts with an idempotency key, so that retries are recorded only once. */
   private String post(String path, String json, int expected)
       throws GeneralSecurityException, InterruptedException {
-    return must(
+    return expectStatus(
             service.send(
                 path,
                 authorized()
@@ -92,16 +93,16 @@ final class ClusterUser {
   /** Returns a task that reads the work list and cases, and adds a note to each. */
   Callable<Boolean> reader(Secret session) {
     String form = "0123456789abcdef".repeat(3);
-    String cookies = "__Host-candour=" + session.words() + "; __Host-candour-form=" + form;
+    String cookies = "__Host-candour=" + session.value() + "; __Host-candour-form=" + form;
     return () -> {
       while (!enough.get()) {
-        must(page(PAGES + "/work", cookies), 200);
+        expectStatus(page(PAGES + "/work", cookies), 200);
         for (String reference : List.copyOf(acknowledged.entries().keySet())) {
           if (enough.get()) {
             break;
           }
           String at = PAGES + "/cases/" + reference;
-          must(page(at, cookies), 200);
+          expectStatus(page(at, cookies), 200);
           String id = UUID.randomUUID().toString();
           HttpRequest.Builder note =
               HttpRequest.newBuilder()
@@ -111,7 +112,7 @@ final class ClusterUser {
                       BodyPublishers.ofString(
                           "csrf=" + form + "&do=write&text=Ring+them.&note=" + id));
           String next =
-              must(service.send(at + "/notes", note), 303)
+              expectStatus(service.send(at + "/notes", note), 303)
                   .headers()
                   .firstValue("Location")
                   .orElse("");
@@ -130,7 +131,7 @@ final class ClusterUser {
     return service.send(path, HttpRequest.newBuilder().header("Cookie", cookies));
   }
 
-  private static HttpResponse<String> must(HttpResponse<String> answer, int expected) {
+  private static HttpResponse<String> expectStatus(HttpResponse<String> answer, int expected) {
     if (answer.statusCode() != expected) {
       throw new IllegalStateException(
           answer.uri() + " answered " + answer.statusCode() + "\n" + answer.body());

@@ -63,11 +63,11 @@ final class GaleraCluster implements AutoCloseable {
     fetch();
     GaleraCluster cluster = new GaleraCluster(folder);
     try {
-      cluster.servers.get(0).found();
-      cluster.awaitWhole(1);
+      cluster.servers.get(0).bootstrap();
+      cluster.awaitAllMembers(1);
       for (int i = 1; i < SIZE; i++) {
         cluster.servers.get(i).join();
-        cluster.awaitWhole(i + 1);
+        cluster.awaitAllMembers(i + 1);
       }
       cluster.makeAccounts();
       return cluster;
@@ -92,11 +92,11 @@ final class GaleraCluster implements AutoCloseable {
   private void makeAccounts() throws IOException, SQLException {
     try (Connection root = servers.get(0).asAdministrator();
         Statement statement = root.createStatement()) {
-      statement.execute(ForeignDatabase.NOBODY + ForeignDatabase.statements());
+      statement.execute(ExternalDatabaseFixture.NOBODY + ExternalDatabaseFixture.statements());
     }
   }
 
-  Path programs() {
+  Path binaries() {
     return programs;
   }
 
@@ -127,23 +127,23 @@ final class GaleraCluster implements AutoCloseable {
 
   /** Returns a service node's settings for this cluster. */
   Map<String, String> settings(int first) {
-    return ForeignDatabase.settings(url(first));
+    return ExternalDatabaseFixture.settings(url(first));
   }
 
   Connection asOwner() throws SQLException {
     return DriverManager.getConnection(
-        url(0), ForeignDatabase.OWNER, ForeignDatabase.OWNER_PASSWORD);
+        url(0), ExternalDatabaseFixture.OWNER, ExternalDatabaseFixture.OWNER_PASSWORD);
   }
 
   /** Waits until every server has rejoined. */
-  void awaitWhole() throws IOException, InterruptedException {
-    awaitWhole(SIZE);
+  void awaitAllMembers() throws IOException, InterruptedException {
+    awaitAllMembers(SIZE);
   }
 
-  private void awaitWhole(int size) throws IOException, InterruptedException {
+  private void awaitAllMembers(int size) throws IOException, InterruptedException {
     Instant last = Instant.now().plus(PATIENCE);
-    for (GaleraServer one : servers.subList(0, size)) {
-      while (!one.isOneOf(size)) {
+    for (GaleraServer galeraServer : servers.subList(0, size)) {
+      while (!galeraServer.isOneOf(size)) {
         if (Instant.now().isAfter(last)) {
           throw new IOException("a server of the cluster does not take part: see " + folder);
         }
@@ -155,8 +155,8 @@ final class GaleraCluster implements AutoCloseable {
   @Override
   public void close() {
     try {
-      for (GaleraServer one : servers) {
-        one.stop();
+      for (GaleraServer galeraServer : servers) {
+        galeraServer.stop();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

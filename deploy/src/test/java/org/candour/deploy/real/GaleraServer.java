@@ -21,9 +21,9 @@ final class GaleraServer {
 
   private final Path folder;
   private final GaleraCluster cluster;
-  private final int port = KeptPort.next();
-  private final int group = KeptPort.next();
-  private final int changes = KeptPort.next();
+  private final int port = StablePorts.next();
+  private final int group = StablePorts.next();
+  private final int changes = StablePorts.next();
   private Process process;
 
   GaleraServer(Path folder, GaleraCluster cluster) throws IOException {
@@ -43,14 +43,14 @@ final class GaleraServer {
   }
 
   /** Initialises the data and bootstraps the cluster, as its first server. */
-  void found() throws IOException, InterruptedException {
+  void bootstrap() throws IOException, InterruptedException {
     List<String> install =
         new ArrayList<>(
             List.of(
-                cluster.programs().resolve("scripts/mariadb-install-db").toString(),
+                cluster.binaries().resolve("scripts/mariadb-install-db").toString(),
                 "--no-defaults",
                 "--auth-root-authentication-method=normal",
-                "--basedir=" + cluster.programs(),
+                "--basedir=" + cluster.binaries(),
                 "--datadir=" + folder.resolve("data")));
     asUser(install);
     run(install);
@@ -67,7 +67,7 @@ final class GaleraServer {
   }
 
   /** Restarts from the last known position, if any, as Debian's service does. */
-  void startAgain() throws IOException, InterruptedException {
+  void restart() throws IOException, InterruptedException {
     Matcher position = POSITION.matcher(run(options("--wsrep-recover")));
     if (position.find()) {
       begin("--wsrep-start-position=" + position.group(1));
@@ -84,9 +84,9 @@ final class GaleraServer {
   }
 
   private String run(List<String> command) throws IOException, InterruptedException {
-    Path said = folder.resolve("said.txt");
-    int ended = process(command).redirectOutput(said.toFile()).start().waitFor();
-    String all = Files.readString(said);
+    Path path = folder.resolve("said.txt");
+    int ended = process(command).redirectOutput(path.toFile()).start().waitFor();
+    String all = Files.readString(path);
     if (ended != 0) {
       throw new IOException(all);
     }
@@ -95,7 +95,9 @@ final class GaleraServer {
 
   private ProcessBuilder process(List<String> command) {
     ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
-    process.environment().merge("PATH", cluster.scripts() + ":", (its, ours) -> ours + its);
+    process
+        .environment()
+        .merge("PATH", cluster.scripts() + ":", (inherited, ours) -> ours + inherited);
     process.environment().put("TMPDIR", folder.resolve("temporary").toString());
     return process;
   }
@@ -108,14 +110,14 @@ final class GaleraServer {
     List<String> command =
         new ArrayList<>(
             List.of(
-                cluster.programs().resolve("bin/mariadbd").toString(),
+                cluster.binaries().resolve("bin/mariadbd").toString(),
                 "--no-defaults",
-                "--basedir=" + cluster.programs(),
+                "--basedir=" + cluster.binaries(),
                 "--datadir=" + folder.resolve("data"),
                 "--port=" + port,
                 "--bind-address=127.0.0.1",
                 "--socket=s", // relative to the data directory, because an absolute path may be too
-                              // long
+                // long
                 "--skip-ssl",
                 "--innodb-buffer-pool-size=64M",
                 "--innodb-log-file-size=32M",

@@ -9,41 +9,43 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.api.json.LaterCodes;
-import org.candour.deploy.api.Client;
-import org.candour.deploy.api.Schemas;
-import org.candour.time.Civil;
+import org.candour.api.json.ApiVersionFallbacks;
+import org.candour.deploy.api.ServedOpenApiSchemas;
+import org.candour.deploy.api.TestApiClient;
+import org.candour.time.LondonTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @DisplayName("With a real identity provider, an invitation")
-@ExtendWith(RealService.Given.class)
+@ExtendWith(ProductionLikeService.Resolver.class)
 class InvitedAddressIT {
-  private static final String API = "/partnerships/" + RealService.PARTNERSHIP;
-  private static final String PAGES = "/p/" + RealService.PARTNERSHIP;
-  private static final String[] NEWEST = {LaterCodes.HEADER, "2026-12-26"};
+  private static final String API = "/partnerships/" + ProductionLikeService.PARTNERSHIP;
+  private static final String PAGES = "/p/" + ProductionLikeService.PARTNERSHIP;
+  private static final String[] NEWEST = {ApiVersionFallbacks.HEADER, "2026-12-26"};
   private static final String OTHER = "jh@elsewhere.example";
   private static final String ACCEPT = "I am Jo Hartley";
 
-  private final RealService service;
-  private final Schemas schemas;
-  private final Client businessUnit;
+  private final ProductionLikeService service;
+  private final ServedOpenApiSchemas schemas;
+  private final TestApiClient businessUnit;
   private final String invitedAddress =
       "jo." + UUID.randomUUID().toString().substring(0, 8) + "@school.example";
   private final String link;
 
-  InvitedAddressIT(RealService service) throws GeneralSecurityException {
+  InvitedAddressIT(ProductionLikeService service) throws GeneralSecurityException {
     this.service = service;
-    Client anonymous = new Client(service.api(), Optional.empty(), new Schemas("components: {}"));
-    schemas = new Schemas(anonymous.get("/openapi").must(200).whole().body());
-    businessUnit = client(service.issuer().draft(RealService.OPERATOR));
+    TestApiClient anonymous =
+        new TestApiClient(
+            service.api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
+    schemas = new ServedOpenApiSchemas(anonymous.get("/openapi").expectStatus(200).whole().body());
+    businessUnit = client(service.issuer().draft(ProductionLikeService.OPERATOR));
     link =
         linkIn(
             record(
                 "{'do':'invite-person','name':'Jo Hartley','address':'%s','kind':'agency','agency':'tvp','from':'%s'}"
-                    .formatted(invitedAddress, Civil.dayOf(Instant.now()))));
+                    .formatted(invitedAddress, LondonTime.dayOf(Instant.now()))));
   }
 
   @AfterEach
@@ -51,29 +53,30 @@ class InvitedAddressIT {
     assertThat(service.log()).doesNotContain(invitedAddress, OTHER);
   }
 
-  private Client client(Draft account) throws GeneralSecurityException {
-    return new Client(
+  private TestApiClient client(TestJwtBuilder account) throws GeneralSecurityException {
+    return new TestApiClient(
         service.api(), Optional.of(account.signedBy(service.issuer().key())), schemas);
   }
 
-  private Draft account(String email, boolean verified) {
+  private TestJwtBuilder account(String email, boolean verified) {
     return service
         .issuer()
         .draft("invited-" + UUID.randomUUID())
-        .saying("name", "Jo <b>H</b>")
-        .saying("email", email)
-        .saying("email_verified", verified);
+        .withClaim("name", "Jo <b>H</b>")
+        .withClaim("email", email)
+        .withClaim("email_verified", verified);
   }
 
-  private Client.Answer record(String entry) {
-    return businessUnit.post(API + "/people/entries", entry).must(200);
+  private TestApiClient.ApiResponse record(String entry) {
+    return businessUnit.post(API + "/people/entries", entry).expectStatus(200);
   }
 
-  private static String linkIn(Client.Answer people) {
+  private static String linkIn(TestApiClient.ApiResponse people) {
     return URI.create(people.body().at("/link/address").asText()).getPath();
   }
 
-  private static Client.Answer join(Client account, String link, String... headers) {
+  private static TestApiClient.ApiResponse join(
+      TestApiClient account, String link, String... headers) {
     return account.post("/join", "{'link':'" + link + "'}", headers);
   }
 
@@ -85,40 +88,40 @@ class InvitedAddressIT {
         .at("/invited/accountsToConfirm/0");
   }
 
-  private PageSession signIn(Draft account) throws Exception {
+  private PageSession signIn(TestJwtBuilder account) throws Exception {
     return PageSession.signIn(service, account, true);
   }
 
   @Test
   void is_accepted_at_once_by_a_token_with_the_verified_address() throws Exception {
-    Client invitee = client(account(invitedAddress.replace("jo.", "JO."), true));
-    join(invitee, link).must(200);
-    invitee.get(API).must(200);
+    TestApiClient invitee = client(account(invitedAddress.replace("jo.", "JO."), true));
+    join(invitee, link).expectStatus(200);
+    invitee.get(API).expectStatus(200);
   }
 
   @Test
   void waits_for_confirmation_if_the_tokens_address_is_not_verified() throws Exception {
-    Client invitee = client(account(invitedAddress, false));
-    JsonNode waiting = join(invitee, link, NEWEST).must(202).body();
+    TestApiClient invitee = client(account(invitedAddress, false));
+    JsonNode waiting = join(invitee, link, NEWEST).expectStatus(202).body();
     assertThat(waiting.path("awaitingConfirmation").asBoolean()).isTrue();
-    assertThat(join(invitee, link).must(422).reasons())
+    assertThat(join(invitee, link).expectStatus(422).reasons())
         .as("an older client")
         .contains("needs to confirm");
-    invitee.get(API).must(404);
+    invitee.get(API).expectStatus(404);
     assertThat(invitee.get("/partnerships").body().path("partnerships")).isEmpty();
     JsonNode account = waitingAccount();
     assertThat(account.path("address").asText()).isEqualTo(invitedAddress);
     assertThat(account.path("addressVerified").asBoolean()).isFalse();
     String confirm = "{'do':'confirm-account','request':" + account.path("request") + "}";
-    invitee.post(API + "/people/entries", confirm).must(404);
-    client(service.issuer().draft(RealService.NEIGHBOURS_OPERATOR))
+    invitee.post(API + "/people/entries", confirm).expectStatus(404);
+    client(service.issuer().draft(ProductionLikeService.NEIGHBOURS_OPERATOR))
         .post(API + "/people/entries", confirm)
-        .must(404);
+        .expectStatus(404);
 
     record(confirm);
 
-    join(invitee, link, NEWEST).must(200);
-    invitee.get(API).must(200);
+    join(invitee, link, NEWEST).expectStatus(200);
+    invitee.get(API).expectStatus(200);
     assertThat(
             businessUnit.getWith(API + "/people/journal", NEWEST).body().findValuesAsText("kind"))
         .containsSubsequence(
@@ -127,16 +130,17 @@ class InvitedAddressIT {
 
   @Test
   void gets_a_new_link_when_a_token_with_another_address_is_declined() throws Exception {
-    Client stranger = client(account(OTHER, true));
-    join(stranger, link, NEWEST).must(202);
+    TestApiClient stranger = client(account(OTHER, true));
+    join(stranger, link, NEWEST).expectStatus(202);
 
     String newLink =
         linkIn(
             record("{'do':'decline-account','request':" + waitingAccount().path("request") + "}"));
 
-    assertThat(join(stranger, link, NEWEST).must(422).reasons()).contains("did not confirm");
-    stranger.get(API).must(404);
-    join(client(account(invitedAddress, true)), newLink).must(200);
+    assertThat(join(stranger, link, NEWEST).expectStatus(422).reasons())
+        .contains("did not confirm");
+    stranger.get(API).expectStatus(404);
+    join(client(account(invitedAddress, true)), newLink).expectStatus(200);
   }
 
   @Test
@@ -155,7 +159,7 @@ class InvitedAddressIT {
     assertThat(waiting.statusCode()).isEqualTo(200);
     assertThat(waiting.body()).contains("Your account is awaiting confirmation");
     assertThat(invitee.get(PAGES + "/work").statusCode()).isEqualTo(404);
-    PageSession manager = signIn(service.issuer().draft(RealService.OPERATOR));
+    PageSession manager = signIn(service.issuer().draft(ProductionLikeService.OPERATOR));
     assertThat(manager.get(PAGES + "/work").body()).contains("/people#accounts");
     assertThat(manager.get(PAGES + "/people").body())
         .containsSubsequence(invitedAddress, OTHER, "Different address", "Jo &lt;b&gt;H");
@@ -178,7 +182,7 @@ class InvitedAddressIT {
   void waits_and_can_be_declined_if_the_session_has_no_address() throws Exception {
     PageSession invitee = PageSession.signIn(service, account(invitedAddress, true), false);
     assertThat(invitee.submit(link, ACCEPT, "").body()).contains("awaiting confirmation");
-    PageSession manager = signIn(service.issuer().draft(RealService.OPERATOR));
+    PageSession manager = signIn(service.issuer().draft(ProductionLikeService.OPERATOR));
 
     assertThat(manager.submit(PAGES + "/people", "Not provided", "decline").body())
         .contains("A link for Jo Hartley")

@@ -25,10 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.deploy.api.Client;
-import org.candour.deploy.api.Schemas;
-import org.candour.deploy.browser.Barriers;
-import org.candour.deploy.browser.Visitor;
+import org.candour.deploy.api.ServedOpenApiSchemas;
+import org.candour.deploy.api.TestApiClient;
+import org.candour.deploy.browser.AccessibilityChecker;
+import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -38,17 +38,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("long")
 @DisplayName("With a real Keycloak as the sign-in")
-@ExtendWith(BrokeredService.Given.class)
+@ExtendWith(KeycloakBackedService.Resolver.class)
 class KeycloakIT {
   private static final double PATIENCE = 60_000;
   private static final String WORDS = "an invented pass phrase";
-  private static final String HOME = "/p/" + BrokeredService.PARTNERSHIP;
+  private static final String HOME = "/p/" + KeycloakBackedService.PARTNERSHIP;
   private static final String TEXT = "Alex was seen “on Monday” & <nobody> answered\nthe door.";
 
-  private final BrokeredService service;
+  private final KeycloakBackedService service;
   private final List<BrowserContext> opened = new ArrayList<>();
 
-  KeycloakIT(BrokeredService service) {
+  KeycloakIT(KeycloakBackedService service) {
     this.service = service;
   }
 
@@ -86,10 +86,10 @@ class KeycloakIT {
       page.navigate("/sign-in");
     }
     press(page, "Sign in");
-    showWords(page, name);
+    enterCredentials(page, name);
   }
 
-  private static void showWords(Page page, String name) {
+  private static void enterCredentials(Page page, String name) {
     page.locator("#password").waitFor();
     if (page.locator("#username").isVisible()) {
       page.locator("#username").fill(name);
@@ -119,22 +119,22 @@ class KeycloakIT {
   @Nested
   class Signing_in {
     @Test
-    void goes_by_keycloaks_own_page_and_leads_to_where_one_was_going() {
+    void uses_keycloaks_own_page_and_redirects_to_the_original_target() {
       Page page = page();
       page.navigate(HOME + "/cases");
       assertTrue(page.url().contains("/sign-in?to="), page.url());
       screenshot(page, "sign-in-broker");
-      Barriers.assertNone(page);
+      AccessibilityChecker.assertNoViolations(page);
       press(page, "Sign in");
       assertTrue(page.url().startsWith(service.signIn().issuer()), page.url());
       assertTrue(page.url().contains("code_challenge_method=S256"), page.url());
-      showWords(page, "ann");
+      enterCredentials(page, "ann");
       page.waitForURL("**" + HOME + "/cases");
       assertTrue(page.locator("header").innerText().contains("Ann Carter"));
       page.navigate("/");
       page.waitForURL("**" + HOME + "/work");
       screenshot(page, "session");
-      Barriers.assertNone(page);
+      AccessibilityChecker.assertNoViolations(page);
     }
 
     /** The invitation is not accepted, because other tests need Eve to have no role. */
@@ -144,7 +144,7 @@ class KeycloakIT {
       signIn(manager, "ann");
       manager.waitForURL("**" + HOME + "/work");
       manager.navigate(HOME + "/people/invite");
-      Visitor form = new Visitor(manager, BrokeredService.PARTNERSHIP);
+      BrowserUser form = new BrowserUser(manager, KeycloakBackedService.PARTNERSHIP);
       form.answer("address", "Eve@example.org");
       form.answer("name", "Eve Frost");
       form.answer("what", "Detective Inspector, Thames Valley Police");
@@ -165,20 +165,20 @@ class KeycloakIT {
     }
 
     @Test
-    void gives_nothing_to_somebody_whom_no_partnership_knows_but_the_way_out() {
+    void offers_a_user_with_no_partnership_only_sign_out() {
       Page page = page();
       signIn(page, "eve");
       page.waitForURL(service.address().toString());
       assertTrue(main(page).contains("You hold no post or seat"), main(page));
       assertEquals(404, page.navigate(HOME + "/work").status());
       page.navigate("/");
-      Barriers.assertNone(page);
+      AccessibilityChecker.assertNoViolations(page);
       press(page, "Sign out");
       page.waitForURL("**/signed-out*");
     }
 
     @Test
-    void gives_a_session_that_was_never_known_before_and_no_script_can_read() {
+    void issues_a_new_http_only_session_cookie() {
       Page page = page();
       page.context()
           .addCookies(
@@ -223,32 +223,32 @@ class KeycloakIT {
       Page page = page();
       page.navigate("/sign-in");
       press(page, "Sign in");
-      String back = answeredBack(page, "ann");
+      String back = redirectTarget(page, "ann");
       Page other = page();
       Response answer = other.navigate(back);
       assertEquals(400, answer.status());
       assertTrue(main(other).contains("Start signing in again"), main(other));
       assertTrue(cookie(other, "candour").isEmpty());
-      Barriers.assertNone(other);
+      AccessibilityChecker.assertNoViolations(other);
       page.navigate(back);
       page.waitForURL("**/work");
       assertEquals(400, page.navigate(back).status());
     }
 
     /** Returns the URL that Keycloak redirects the user to, without following it. */
-    private String answeredBack(Page page, String name) throws Exception {
+    private String redirectTarget(Page page, String name) throws Exception {
       String form = page.locator("#kc-form-login").getAttribute("action");
       String cookies =
           page.context().cookies().stream()
               .map(c -> c.name + "=" + c.value)
               .collect(Collectors.joining("; "));
-      String said = "username=" + name + "&password=" + WORDS.replace(' ', '+');
+      String credentials = "username=" + name + "&password=" + WORDS.replace(' ', '+');
       return HttpClient.newHttpClient()
           .send(
               HttpRequest.newBuilder(URI.create(form))
                   .header("Cookie", cookies)
                   .header("Content-Type", "application/x-www-form-urlencoded")
-                  .POST(BodyPublishers.ofString(said))
+                  .POST(BodyPublishers.ofString(credentials))
                   .build(),
               BodyHandlers.ofString())
           .headers()
@@ -257,7 +257,7 @@ class KeycloakIT {
     }
 
     @Test
-    void holds_after_the_keys_were_changed_there() {
+    void works_after_keycloak_rotates_its_keys() {
       Page before = page();
       signIn(before, "ann");
       before.waitForURL("**/work");
@@ -288,18 +288,18 @@ class KeycloakIT {
   class Signing_out {
     @Test
     void ends_the_session_here_in_every_window_and_there() {
-      service.signIn().admin("POST", "/users/" + BrokeredService.BOB + "/logout", "");
+      service.signIn().admin("POST", "/users/" + KeycloakBackedService.BOB + "/logout", "");
       Page page = page();
       signIn(page, "bob");
       page.waitForURL("**/work");
-      String sessions = "/users/" + BrokeredService.BOB + "/sessions";
+      String sessions = "/users/" + KeycloakBackedService.BOB + "/sessions";
       assertFalse(service.signIn().admin("GET", sessions, "").isEmpty());
       Page other = page.context().newPage();
       other.navigate(HOME + "/cases");
       press(page, "Sign out");
       page.waitForURL("**/signed-out*");
       screenshot(page, "signed-out");
-      Barriers.assertNone(page);
+      AccessibilityChecker.assertNoViolations(page);
       assertTrue(service.signIn().admin("GET", sessions, "").isEmpty(), "it goes on there");
       other.reload();
       assertTrue(other.url().contains("/sign-in?to="), other.url());
@@ -308,7 +308,7 @@ class KeycloakIT {
     }
 
     @Test
-    void is_told_to_a_page_that_is_still_open() {
+    void is_shown_on_a_page_that_is_still_open() {
       Page page = browser(true).newPage();
       page.clock().install();
       signIn(page, "ann");
@@ -319,7 +319,7 @@ class KeycloakIT {
       other.waitForURL("**/signed-out*");
       page.clock().fastForward("25:30");
       page.locator("#session-over").waitFor();
-      Barriers.assertNone(page);
+      AccessibilityChecker.assertNoViolations(page);
     }
   }
 
@@ -349,7 +349,7 @@ class KeycloakIT {
       warning.waitFor();
       assertTrue(warning.innerText().contains("You will be signed out in"), warning.innerText());
       screenshot(page, "session-warning");
-      Barriers.assertNone(page);
+      AccessibilityChecker.assertNoViolations(page);
       press(page, "Stay signed in");
       warning.waitFor(
           new Locator.WaitForOptions()
@@ -360,7 +360,7 @@ class KeycloakIT {
     }
 
     @Test
-    void ends_when_nobody_asks_for_a_page() throws SQLException {
+    void expires_when_idle() throws SQLException {
       Page page = page();
       signIn(page, "ann");
       page.waitForURL("**/work");
@@ -368,12 +368,12 @@ class KeycloakIT {
       page.navigate(HOME + "/cases");
       assertTrue(page.url().contains("/session-ended?to=" + HOME + "/cases"), page.url());
       screenshot(page, "session-ended");
-      Barriers.assertNone(page);
+      AccessibilityChecker.assertNoViolations(page);
       assertEquals("0", page.navigate("/session").text());
     }
 
     @Test
-    void ends_at_its_longest_whatever_happens() throws SQLException {
+    void ends_at_its_absolute_timeout_regardless_of_activity() throws SQLException {
       Page page = page();
       signIn(page, "ann");
       page.waitForURL("**/work");
@@ -389,7 +389,7 @@ class KeycloakIT {
   }
 
   @Nested
-  class A_form_that_is_sent_too_late {
+  class A_form_submitted_after_the_session_expired {
     private String form(Page page) {
       page.navigate(HOME + "/refer");
       page.locator(".app-rows a").first().click();
@@ -399,12 +399,12 @@ class KeycloakIT {
       return page.url();
     }
 
-    private List<String> kept() throws SQLException {
-      return service.database().ask("select person from kept_form");
+    private List<String> savedForms() throws SQLException {
+      return service.database().query("select person from kept_form");
     }
 
     @Test
-    void is_kept_and_offered_again_and_shown_with_its_text() throws SQLException {
+    void is_saved_and_offered_again_and_shown_with_its_text() throws SQLException {
       Page page = page();
       signIn(page, "ann");
       page.waitForURL("**/work");
@@ -414,12 +414,12 @@ class KeycloakIT {
       page.locator("button[value=check]").click();
       page.waitForURL("**/session-ended?form=kept");
       screenshot(page, "session-ended-kept");
-      Barriers.assertNone(page);
+      AccessibilityChecker.assertNoViolations(page);
       press(page, "Sign in again");
       press(page, "Sign in");
       page.waitForURL("**/kept?to=**");
       screenshot(page, "kept");
-      Barriers.assertNone(page);
+      AccessibilityChecker.assertNoViolations(page);
       page.locator("details summary").first().click();
       assertTrue(main(page).contains("Alex was seen “on Monday” & <nobody> answered"), main(page));
       press(page, "Continue");
@@ -427,16 +427,17 @@ class KeycloakIT {
       assertEquals(TEXT, page.locator("form.app-form textarea").first().inputValue());
       assertEquals(agency, page.locator("#agency").inputValue());
       screenshot(page, "kept-refilled");
-      Barriers.assertNone(page);
-      assertTrue(kept().contains(BrokeredService.ANN), "nothing was sent by looking at it");
+      AccessibilityChecker.assertNoViolations(page);
+      assertTrue(
+          savedForms().contains(KeycloakBackedService.ANN), "nothing was sent by looking at it");
       page.locator("button[value=check]").click();
       page.locator("h1:has-text('Check your answers')").waitFor();
       assertTrue(main(page).contains("Alex was seen “on Monday” & <nobody> answered"), main(page));
-      assertFalse(kept().contains(BrokeredService.ANN), "it was taken up");
+      assertFalse(savedForms().contains(KeycloakBackedService.ANN), "it was taken up");
     }
 
     @Test
-    void is_shown_to_nobody_else_and_can_be_thrown_away() throws SQLException {
+    void is_hidden_from_other_users_and_can_be_discarded() throws SQLException {
       Page page = page();
       signIn(page, "bob");
       page.waitForURL("**/work");
@@ -455,7 +456,7 @@ class KeycloakIT {
       page.waitForURL("**/kept?to=**");
       press(page, "Throw it away");
       page.waitForURL("**/work");
-      assertFalse(kept().contains(BrokeredService.BOB));
+      assertFalse(savedForms().contains(KeycloakBackedService.BOB));
     }
 
     @Test
@@ -484,18 +485,23 @@ class KeycloakIT {
   }
 
   @Nested
-  class A_program {
-    private Client with(String token) {
-      Client nobody =
-          new Client(
-              service.address().resolve("/api"), Optional.empty(), new Schemas("components: {}"));
-      String description = nobody.send(nobody.request("/openapi").GET()).must(200).whole().body();
-      return new Client(
-          service.address().resolve("/api"), Optional.of(token), new Schemas(description));
+  class An_api_client {
+    private TestApiClient with(String token) {
+      TestApiClient nobody =
+          new TestApiClient(
+              service.address().resolve("/api"),
+              Optional.empty(),
+              new ServedOpenApiSchemas("components: {}"));
+      String description =
+          nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body();
+      return new TestApiClient(
+          service.address().resolve("/api"),
+          Optional.of(token),
+          new ServedOpenApiSchemas(description));
     }
 
     private String token() {
-      return service.signIn().token("candour-programs", SignInServer.PROGRAMS_SECRET);
+      return service.signIn().token("candour-programs", KeycloakServer.PROGRAMS_SECRET);
     }
 
     private JsonNode client(String name) {
@@ -503,8 +509,8 @@ class KeycloakIT {
     }
 
     @Test
-    void comes_in_by_a_token_of_the_same_issuer_and_gets_what_it_is_appointed_to() {
-      Client program = with(token());
+    void authenticates_with_a_token_of_the_same_issuer_and_gets_what_it_is_appointed_to() {
+      TestApiClient program = with(token());
       assertEquals(
           0, program.get("/partnerships", "Partnerships").body().path("partnerships").size());
       String sub =
@@ -518,19 +524,19 @@ class KeycloakIT {
                   "")
               .path("id")
               .asText();
-      ElsewhereAppointed elsewhere =
-          new ElsewhereAppointed(
-              service.database(), BrokeredService.PARTNERSHIP, BrokeredService.ANN);
+      OtherNodeAppointments elsewhere =
+          new OtherNodeAppointments(
+              service.database(), KeycloakBackedService.PARTNERSHIP, KeycloakBackedService.ANN);
       elsewhere.appoint(sub, "Case system");
       assertEquals(
           "Case system",
           program
-              .get("/partnerships/" + BrokeredService.PARTNERSHIP, "Desk")
+              .get("/partnerships/" + KeycloakBackedService.PARTNERSHIP, "Desk")
               .body()
               .path("name")
               .asText());
       elsewhere.end(sub);
-      program.get("/partnerships/" + BrokeredService.PARTNERSHIP).must(404);
+      program.get("/partnerships/" + KeycloakBackedService.PARTNERSHIP).expectStatus(404);
     }
 
     @Test
@@ -552,7 +558,7 @@ class KeycloakIT {
                   + "{\"name\":\"g\",\"protocol\":\"openid-connect\",\"protocolMapper\":"
                   + "\"oidc-hardcoded-claim-mapper\",\"config\":{\"claim.name\":\"groups\","
                   + "\"claim.value\":\"[\\\"business-unit\\\",\\\""
-                  + BrokeredService.PARTNERSHIP
+                  + KeycloakBackedService.PARTNERSHIP
                   + "\\\"]\",\"jsonType.label\":\"JSON\",\"access.token.claim\":\"true\"}}]}");
       String token = service.signIn().token(id, "s");
       assertTrue(
@@ -560,14 +566,14 @@ class KeycloakIT {
                   java.util.Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]),
                   java.nio.charset.StandardCharsets.UTF_8)
               .contains("business-unit"));
-      Client program = with(token);
+      TestApiClient program = with(token);
       assertEquals(
           0, program.get("/partnerships", "Partnerships").body().path("partnerships").size());
-      program.get("/partnerships/" + BrokeredService.PARTNERSHIP).must(404);
+      program.get("/partnerships/" + KeycloakBackedService.PARTNERSHIP).expectStatus(404);
     }
 
     @Test
-    void of_the_same_issuer_but_for_another_service_is_nobody() {
+    void of_the_same_issuer_but_for_another_audience_is_unauthenticated() {
       service
           .signIn()
           .admin(
@@ -575,7 +581,7 @@ class KeycloakIT {
               "/clients",
               "{\"clientId\":\"payroll\",\"secret\":\"s\",\"publicClient\":false,"
                   + "\"standardFlowEnabled\":false,\"serviceAccountsEnabled\":true}");
-      with(service.signIn().token("payroll", "s")).get("/partnerships").must(401);
+      with(service.signIn().token("payroll", "s")).get("/partnerships").expectStatus(401);
     }
 
     @Test

@@ -32,7 +32,8 @@ final class PageSession {
     this.service = service;
   }
 
-  static PageSession signIn(RealService service, Draft account, boolean allowsEmailScope)
+  static PageSession signIn(
+      ProductionLikeService service, TestJwtBuilder account, boolean allowsEmailScope)
       throws Exception {
     PageSession session = new PageSession(service.api());
     String next = location(session.get("/sign-in/go?to=/"));

@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.candour.casework.secret.Secret;
-import org.candour.deploy.api.Client;
-import org.candour.deploy.api.Schemas;
+import org.candour.deploy.api.ServedOpenApiSchemas;
+import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -36,24 +36,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("With an external database server and token issuer")
-@ExtendWith(RealService.Given.class)
+@ExtendWith(ProductionLikeService.Resolver.class)
 class RealServiceIT {
-  private static final String OURS = "/partnerships/" + RealService.PARTNERSHIP;
+  private static final String OURS = "/partnerships/" + ProductionLikeService.PARTNERSHIP;
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-  private final RealService service;
-  private final Client operator;
+  private final ProductionLikeService service;
+  private final TestApiClient operator;
 
-  RealServiceIT(RealService service) throws GeneralSecurityException {
+  RealServiceIT(ProductionLikeService service) throws GeneralSecurityException {
     this.service = service;
     this.operator = with(service.operatorsToken());
   }
 
-  private Client with(String token) {
-    Client nobody = new Client(service.api(), Optional.empty(), new Schemas("components: {}"));
-    String description = nobody.send(nobody.request("/openapi").GET()).must(200).whole().body();
-    return new Client(service.api(), Optional.of(token), new Schemas(description));
+  private TestApiClient with(String token) {
+    TestApiClient nobody =
+        new TestApiClient(
+            service.api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
+    String description =
+        nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body();
+    return new TestApiClient(
+        service.api(), Optional.of(token), new ServedOpenApiSchemas(description));
   }
 
   // --- authentication ---
@@ -62,39 +66,45 @@ class RealServiceIT {
   void the_first_operator_sees_the_partnership_that_was_opened() {
     JsonNode all = operator.get("/partnerships", "Partnerships").body().path("partnerships");
     assertEquals(1, all.size());
-    assertEquals(RealService.PARTNERSHIP, all.at("/0/partnership").asText());
+    assertEquals(ProductionLikeService.PARTNERSHIP, all.at("/0/partnership").asText());
     JsonNode desk = operator.get(OURS, "Desk").body();
-    assertEquals(RealService.OPERATOR_NAME, desk.path("name").asText());
+    assertEquals(ProductionLikeService.OPERATOR_NAME, desk.path("name").asText());
     assertTrue(desk.path("runs").asBoolean(), "an operator holds a post of the business unit");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"dudley", "stockport", "nowhere"})
-  void another_partnership_is_not_there(String partnership) {
-    operator.get("/partnerships/" + partnership).must(404);
-    operator.get("/partnerships/" + partnership + "/cases").must(404);
+  void another_partnership_is_not_found(String partnership) {
+    operator.get("/partnerships/" + partnership).expectStatus(404);
+    operator.get("/partnerships/" + partnership + "/cases").expectStatus(404);
   }
 
   @Test
-  void somebody_the_sign_in_knows_and_no_partnership_does_holds_nothing() throws Exception {
-    Client stranger = with(service.issuer().token("somebody-else"));
+  void an_authenticated_user_in_no_partnership_has_no_role() throws Exception {
+    TestApiClient stranger = with(service.issuer().token("somebody-else"));
     assertEquals(
         0, stranger.get("/partnerships", "Partnerships").body().path("partnerships").size());
-    stranger.get(OURS).must(404);
+    stranger.get(OURS).expectStatus(404);
   }
 
   @Test
-  void a_token_of_another_sign_in_or_for_another_service_is_no_token() throws Exception {
-    Issuer ours = service.issuer();
-    with(ours.token(RealService.OPERATOR, "http://elsewhere", "candour")).get(OURS).must(401);
-    with(ours.token(RealService.OPERATOR, ours.name(), "payroll")).get(OURS).must(401);
-    try (Issuer another = Issuer.start()) {
-      with(another.token(RealService.OPERATOR, ours.name(), "candour")).get(OURS).must(401);
+  void a_token_of_another_issuer_or_audience_is_rejected() throws Exception {
+    FakeTokenIssuer ours = service.issuer();
+    with(ours.token(ProductionLikeService.OPERATOR, "http://elsewhere", "candour"))
+        .get(OURS)
+        .expectStatus(401);
+    with(ours.token(ProductionLikeService.OPERATOR, ours.name(), "payroll"))
+        .get(OURS)
+        .expectStatus(401);
+    try (FakeTokenIssuer another = FakeTokenIssuer.start()) {
+      with(another.token(ProductionLikeService.OPERATOR, ours.name(), "candour"))
+          .get(OURS)
+          .expectStatus(401);
     }
   }
 
   @Test
-  void reached_encrypted_it_says_so_to_browsers_and_keeps_its_cookies_to_that() throws Exception {
+  void over_https_it_sends_hsts_and_secure_cookies() throws Exception {
     HttpResponse<String> page =
         HttpClient.newHttpClient()
             .send(
@@ -108,7 +118,7 @@ class RealServiceIT {
   }
 
   @Test
-  void one_address_behind_the_proxy_signs_in_only_so_often() throws Exception {
+  void sign_in_is_rate_limited_per_client_ip_behind_the_proxy() throws Exception {
     assertEquals(403, signsIn("203.0.113.7"));
     int last = 0;
     for (int i = 0; i < 400 && last != 429; i++) {
@@ -135,7 +145,7 @@ class RealServiceIT {
 
   /** Requesting an inaccessible partnership causes a write, because the attempt is logged. */
   @Test
-  void while_the_database_takes_nothing_the_service_is_not_ready_and_says_when_to_ask_again()
+  void while_the_database_is_read_only_the_service_is_not_ready_and_says_when_to_retry()
       throws Exception {
     assertEquals(200, asked("/health/ready").statusCode());
     service.database().writable(false);
@@ -155,14 +165,15 @@ class RealServiceIT {
 
   /** Even the user's session cannot be looked up. */
   @Test
-  void while_the_database_hangs_a_form_waits_on_the_page_and_nobody_is_signed_out()
+  void while_the_database_hangs_a_form_waits_on_the_page_and_users_stay_signed_in()
       throws Exception {
     HttpRequest form =
         HttpRequest.newBuilder(
                 service
                     .api()
-                    .resolve("/p/" + RealService.PARTNERSHIP + "/people/retention?who=ann"))
-            .header("Cookie", "__Host-candour=" + Secret.made().words())
+                    .resolve(
+                        "/p/" + ProductionLikeService.PARTNERSHIP + "/people/retention?who=ann"))
+            .header("Cookie", "__Host-candour=" + Secret.generate().value())
             .header("Content-Type", "application/x-www-form-urlencoded")
             .timeout(Duration.ofSeconds(15))
             .POST(HttpRequest.BodyPublishers.ofString("reason=An+hour+of+writing"))
@@ -188,29 +199,34 @@ class RealServiceIT {
   }
 
   @Test
-  void nobody_is_invented() throws Exception {
+  void there_are_no_demo_users() throws Exception {
     URI people = service.api().resolve("/sign-in/people");
     HttpResponse<String> answer =
         HttpClient.newHttpClient()
             .send(HttpRequest.newBuilder(people).build(), HttpResponse.BodyHandlers.ofString());
     assertFalse(answer.statusCode() == 200 && !answer.body().isBlank(), answer.body());
     assertEquals(
-        Set.of(RealService.OPERATOR, RealService.LEAVER, RealService.NEIGHBOURS_OPERATOR),
+        Set.of(
+            ProductionLikeService.OPERATOR,
+            ProductionLikeService.LEAVER,
+            ProductionLikeService.NEIGHBOURS_OPERATOR),
         // InvitedAddressIT shares the service, and its people have ids that start with "invited".
         Set.copyOf(
-            service.database().ask("select person from person where person not like 'invited%'")));
+            service
+                .database()
+                .query("select person from person where person not like 'invited%'")));
   }
 
   // --- startup ---
 
   @Test
-  void starting_again_changes_nothing_and_is_never_answered_as_a_fault()
+  void a_restart_changes_nothing_and_never_causes_an_error_response()
       throws SQLException, InterruptedException {
     Map<String, String> before = service.database().contents();
-    List<String> rights = rights();
-    Set<Integer> meanwhile = answersUntil(CompletableFuture.runAsync(service::startAgain));
+    List<String> rights = grants();
+    Set<Integer> meanwhile = answersUntil(CompletableFuture.runAsync(service::restart));
     assertEquals(before, service.database().contents());
-    assertEquals(rights, rights());
+    assertEquals(rights, grants());
     operator.get(OURS, "Desk");
     meanwhile.remove(200);
     assertEquals(Set.of(503), meanwhile, "a proxy passes any other answer on to people");
@@ -239,17 +255,17 @@ class RealServiceIT {
     Map<String, String> asked = new HashMap<>(service.settings());
     asked.put("CANDOUR_DEMONSTRATION", "true");
     Path home = Path.of("target/it", "beside-" + UUID.randomUUID());
-    String said =
+    String output =
         assertThrows(
                 IllegalStateException.class,
                 () -> RunningService.start(home, RunningService.freePort(), asked).close())
             .getMessage();
     assertTrue(
-        said.contains(
+        output.contains(
             "A demonstration lets anyone sign in as anyone, so it does not start while"
                 + " candour.db.url is set. Remove candour.demonstration, or start it without"
                 + " that."),
-        said);
+        output);
     assertEquals(before, service.database().contents());
   }
 
@@ -278,7 +294,7 @@ class RealServiceIT {
 
   @Test
   void the_runtime_user_is_granted_table_by_table() throws SQLException {
-    List<String> rights = rights();
+    List<String> rights = grants();
     assertTrue(rights.contains("journal_entry INSERT"), rights::toString);
     assertTrue(rights.contains("journal_entry SELECT"), rights::toString);
     assertFalse(rights.contains("journal_entry UPDATE"), rights::toString);
@@ -290,15 +306,15 @@ class RealServiceIT {
                 + " where table_schema = database()"));
   }
 
-  private List<String> rights() throws SQLException {
+  private List<String> grants() throws SQLException {
     return asRuntimeUser(
         "select concat(table_name, ' ', privilege_type) from information_schema.table_privileges"
             + " where table_schema = database() order by 1");
   }
 
-  private List<String> asRuntimeUser(String question) throws SQLException {
+  private List<String> asRuntimeUser(String sql) throws SQLException {
     try (Connection runtime = service.database().asRuntimeUser()) {
-      return ForeignDatabase.firstColumn(runtime, question);
+      return ExternalDatabaseFixture.firstColumn(runtime, sql);
     }
   }
 }

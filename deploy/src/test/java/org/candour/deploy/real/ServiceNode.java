@@ -12,7 +12,7 @@ import org.candour.deploy.launch.RunningService;
 final class ServiceNode implements AutoCloseable {
   private final Path home;
   private final Map<String, String> settings;
-  private final int port = KeptPort.next();
+  private final int port = StablePorts.next();
   private RunningService running;
 
   ServiceNode(Path home, Map<String, String> settings) {
@@ -27,7 +27,7 @@ final class ServiceNode implements AutoCloseable {
   }
 
   /** Stops the node gracefully and starts it from the currently installed distribution. */
-  void startAgain() {
+  void restart() {
     close();
     start();
   }

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * keys, other users' tokens or a key server of their own that a token points to.
  */
 @DisplayName("A token")
-@ExtendWith(RealService.Given.class)
+@ExtendWith(ProductionLikeService.Resolver.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TokenAttacksIT {
   /** The nesting depth, at two characters per level, that fits in an 8 KB request header. */
@@ -49,18 +49,18 @@ class TokenAttacksIT {
   private static final int HOUR = 3_600;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final RealService service;
-  private final Issuer issuer;
-  private final SigningKey forged;
+  private final ProductionLikeService service;
+  private final FakeTokenIssuer issuer;
+  private final JwtSigningKey forged;
 
-  TokenAttacksIT(RealService service) throws GeneralSecurityException {
+  TokenAttacksIT(ProductionLikeService service) throws GeneralSecurityException {
     this.service = service;
     this.issuer = service.issuer();
-    this.forged = SigningKey.rsa(issuer.key().id());
+    this.forged = JwtSigningKey.rsa(issuer.key().id());
   }
 
-  private Draft draft() {
-    return issuer.draft(RealService.OPERATOR);
+  private TestJwtBuilder draft() {
+    return issuer.draft(ProductionLikeService.OPERATOR);
   }
 
   private HttpResponse<String> sent(String path, String header, String value) {
@@ -84,29 +84,31 @@ class TokenAttacksIT {
   }
 
   private int status(String token) {
-    return bearing(token, "/partnerships/" + RealService.PARTNERSHIP).statusCode();
+    return bearing(token, "/partnerships/" + ProductionLikeService.PARTNERSHIP).statusCode();
   }
 
   @Test
-  void of_the_sign_in_is_taken() throws GeneralSecurityException {
+  void of_the_issuer_is_accepted() throws GeneralSecurityException {
     assertEquals(200, status(draft().signedBy(issuer.key())));
     assertEquals(
-        200, status(draft().saying("aud", List.of("account", "candour")).signedBy(issuer.key())));
+        200,
+        status(draft().withClaim("aud", List.of("account", "candour")).signedBy(issuer.key())));
     long now = Instant.now().getEpochSecond();
-    assertEquals(200, status(draft().saying("nbf", now - 5).signedBy(issuer.key())));
+    assertEquals(200, status(draft().withClaim("nbf", now - 5).signedBy(issuer.key())));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("attacks")
-  void that_does_not_hold_opens_neither_the_interface_nor_a_page(
-      String what, Callable<String> token) throws Exception {
+  void that_is_invalid_gives_no_access_to_the_api_or_the_pages(String what, Callable<String> token)
+      throws Exception {
     String sent = token.call();
-    HttpResponse<String> answer = bearing(sent, "/partnerships/" + RealService.PARTNERSHIP);
+    HttpResponse<String> answer =
+        bearing(sent, "/partnerships/" + ProductionLikeService.PARTNERSHIP);
     assertEquals(401, answer.statusCode(), answer::body);
     assertTrue(
         answer.headers().firstValue("WWW-Authenticate").orElse("").contains("invalid_token"));
     HttpResponse<String> page =
-        sent("/p/" + RealService.PARTNERSHIP + "/work", "Cookie", "candour=" + sent);
+        sent("/p/" + ProductionLikeService.PARTNERSHIP + "/work", "Cookie", "candour=" + sent);
     assertEquals(303, page.statusCode(), page::body);
     assertTrue(page.headers().firstValue("Location").orElse("").contains("/sign-in"));
   }
@@ -116,7 +118,7 @@ class TokenAttacksIT {
   }
 
   Stream<Arguments> attacks() {
-    return Stream.of(unsigned(), wronglySigned(), wronglySaid(), wronglyHeaded())
+    return Stream.of(unsigned(), wronglySigned(), invalidClaims(), invalidHeaders())
         .flatMap(List::stream);
   }
 
@@ -168,20 +170,20 @@ class TokenAttacksIT {
             () -> draft().signedBy(issuer.key().as(keyId(), "RS512", "SHA512withRSA"))),
         attack(
             "that says it is signed by elliptic curve, with the name of an RSA key",
-            () -> draft().signedBy(SigningKey.ec(keyId()))),
+            () -> draft().signedBy(JwtSigningKey.ec(keyId()))),
         attack("whose content was changed", this::changed),
         attack("whose signature belongs to another token", this::spliced));
   }
 
   private String changed() throws GeneralSecurityException {
     String[] parts = draft().signedBy(issuer.key()).split("\\.", -1);
-    Draft other = issuer.draft(RealService.NEIGHBOURS_OPERATOR);
-    return parts[0] + "." + Draft.part(other.claims()) + "." + parts[2];
+    TestJwtBuilder other = issuer.draft(ProductionLikeService.NEIGHBOURS_OPERATOR);
+    return parts[0] + "." + TestJwtBuilder.part(other.claims()) + "." + parts[2];
   }
 
   private String spliced() throws GeneralSecurityException {
     String[] parts = draft().signedBy(issuer.key()).split("\\.", -1);
-    String[] other = issuer.token(RealService.LEAVER).split("\\.", -1);
+    String[] other = issuer.token(ProductionLikeService.LEAVER).split("\\.", -1);
     return parts[0] + "." + parts[1] + "." + other[2];
   }
 
@@ -189,27 +191,27 @@ class TokenAttacksIT {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  private List<Arguments> wronglySaid() {
+  private List<Arguments> invalidClaims() {
     long now = Instant.now().getEpochSecond();
     return List.of(
-        said("that has expired", "exp", now - 60),
-        said("that does not say when it expires", "exp", Draft.NOTHING),
-        said("that is not valid yet", "nbf", now + HOUR),
-        said("whose beginning is no number", "nbf", "soon"),
-        said("of another sign-in", "iss", "https://elsewhere.example"),
-        said("of no sign-in", "iss", Draft.NOTHING),
-        said("for another service", "aud", "payroll"),
-        said("for no service", "aud", Draft.NOTHING),
-        said("of nobody", "sub", Draft.NOTHING),
-        said("of a blank name", "sub", " "),
-        said("of a name that is longer than any", "sub", "x".repeat(81)));
+        claimAttack("that has expired", "exp", now - 60),
+        claimAttack("that does not say when it expires", "exp", TestJwtBuilder.NOTHING),
+        claimAttack("that is not valid yet", "nbf", now + HOUR),
+        claimAttack("whose beginning is no number", "nbf", "soon"),
+        claimAttack("of another sign-in", "iss", "https://elsewhere.example"),
+        claimAttack("of no sign-in", "iss", TestJwtBuilder.NOTHING),
+        claimAttack("for another service", "aud", "payroll"),
+        claimAttack("for no service", "aud", TestJwtBuilder.NOTHING),
+        claimAttack("of nobody", "sub", TestJwtBuilder.NOTHING),
+        claimAttack("of a blank name", "sub", " "),
+        claimAttack("of a name that is longer than any", "sub", "x".repeat(81)));
   }
 
-  private Arguments said(String what, String claim, Object value) {
-    return attack(what, () -> draft().saying(claim, value).signedBy(issuer.key()));
+  private Arguments claimAttack(String what, String claim, Object value) {
+    return attack(what, () -> draft().withClaim(claim, value).signedBy(issuer.key()));
   }
 
-  private List<Arguments> wronglyHeaded() {
+  private List<Arguments> invalidHeaders() {
     return List.of(
         attack(
             "of a key that is not published",
@@ -217,16 +219,19 @@ class TokenAttacksIT {
         attack(
             "signed rightly, of a key that is not published",
             () -> draft().signedBy(issuer.key().as("key-of-nobody", "RS256", "SHA256withRSA"))),
-        attack("with its own key in its head", () -> draft().headed("jwk", jwk()).signedBy(forged)),
+        attack(
+            "with its own key in its head",
+            () -> draft().withHeader("jwk", jwk()).signedBy(forged)),
         attack(
             "that asks for what this service does not know",
             () ->
                 draft()
-                    .headed("crit", List.of("tenant"))
-                    .headed("tenant", "all")
+                    .withHeader("crit", List.of("tenant"))
+                    .withHeader("tenant", "all")
                     .signedBy(issuer.key())),
         attack(
-            "that is something else", () -> draft().headed("typ", "at+x").signedBy(issuer.key())));
+            "that is something else",
+            () -> draft().withHeader("typ", "at+x").signedBy(issuer.key())));
   }
 
   private Map<String, String> jwk() {
@@ -238,12 +243,12 @@ class TokenAttacksIT {
   class Pointing {
     @ParameterizedTest
     @ValueSource(strings = {"jku", "x5u", "jku and x5u"})
-    void is_refused_and_nobody_goes_there(String heads) throws Exception {
+    void is_refused_and_the_url_is_never_fetched(String heads) throws Exception {
       AtomicInteger called = new AtomicInteger();
-      HttpServer theirs =
+      HttpServer keyServer =
           HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-      byte[] keys = bytes("{\"keys\":[" + forged.published() + "]}");
-      theirs.createContext(
+      byte[] keys = bytes("{\"keys\":[" + forged.jwk() + "]}");
+      keyServer.createContext(
           "/",
           exchange -> {
             called.incrementAndGet();
@@ -251,62 +256,66 @@ class TokenAttacksIT {
             exchange.getResponseBody().write(keys);
             exchange.close();
           });
-      theirs.start();
+      keyServer.start();
       try {
-        Draft pointing = draft();
+        TestJwtBuilder pointing = draft();
         for (String head : heads.split(" and ", -1)) {
           pointing =
-              pointing.headed(
-                  head, "http://127.0.0.1:" + theirs.getAddress().getPort() + "/keys.json");
+              pointing.withHeader(
+                  head, "http://127.0.0.1:" + keyServer.getAddress().getPort() + "/keys.json");
         }
         assertEquals(401, status(pointing.signedBy(forged)));
         assertEquals(401, status(pointing.signedBy(forged.as("theirs", "RS256", "SHA256withRSA"))));
         assertEquals(200, status(pointing.signedBy(issuer.key())), "where it points is not read");
         assertEquals(0, called.get());
       } finally {
-        theirs.stop(0);
+        keyServer.stop(0);
       }
     }
   }
 
   @Nested
   @DisplayName("that is valid")
-  class Holding {
+  class Valid {
     @Test
     void of_another_partnership_finds_nothing_here() throws Exception {
-      String token = issuer.token(RealService.NEIGHBOURS_OPERATOR);
+      String token = issuer.token(ProductionLikeService.NEIGHBOURS_OPERATOR);
       assertEquals(404, status(token));
-      assertEquals(200, bearing(token, "/partnerships/" + RealService.NEIGHBOUR).statusCode());
+      assertEquals(
+          200, bearing(token, "/partnerships/" + ProductionLikeService.NEIGHBOUR).statusCode());
     }
 
     @Test
     void gives_nothing_any_more_once_the_appointment_has_ended() throws Exception {
-      String token = issuer.token(RealService.LEAVER);
+      String token = issuer.token(ProductionLikeService.LEAVER);
       assertEquals(200, status(token));
-      new ElsewhereAppointed(service.database(), RealService.PARTNERSHIP, RealService.OPERATOR)
-          .end(RealService.LEAVER);
+      new OtherNodeAppointments(
+              service.database(), ProductionLikeService.PARTNERSHIP, ProductionLikeService.OPERATOR)
+          .end(ProductionLikeService.LEAVER);
       assertEquals(404, status(token), "the token holds, but nothing is held");
       HttpResponse<String> all = bearing(token, "/partnerships");
       assertEquals(200, all.statusCode());
       assertEquals("{\"partnerships\":[]}", all.body());
-      String page = "/p/" + RealService.PARTNERSHIP + "/work";
+      String page = "/p/" + ProductionLikeService.PARTNERSHIP + "/work";
       assertEquals(
           303, sent(page, "Cookie", "candour=" + token).statusCode(), "pages take no token at all");
     }
 
     @Test
-    void opens_no_door_of_the_interface_as_the_cookie_of_the_pages() throws Exception {
-      String token = issuer.token(RealService.OPERATOR);
+    void is_not_accepted_by_the_api_as_a_session_cookie() throws Exception {
+      String token = issuer.token(ProductionLikeService.OPERATOR);
       assertEquals(401, sent("/api/partnerships", "Cookie", "candour=" + token).statusCode());
     }
 
     @Test
-    void carries_nothing_by_the_groups_it_names() throws Exception {
+    void grants_nothing_through_its_groups() throws Exception {
       String token =
           issuer
               .draft("somebody-else")
-              .saying("groups", List.of("administrators", RealService.PARTNERSHIP, "business-unit"))
-              .saying("partnership", RealService.PARTNERSHIP)
+              .withClaim(
+                  "groups",
+                  List.of("administrators", ProductionLikeService.PARTNERSHIP, "business-unit"))
+              .withClaim("partnership", ProductionLikeService.PARTNERSHIP)
               .signedBy(issuer.key());
       assertEquals(404, status(token));
     }
@@ -316,36 +325,36 @@ class TokenAttacksIT {
   @DisplayName("by the keys that are published")
   class Keys {
     @Test
-    void of_a_new_key_is_taken_and_of_an_old_one_refused_once_it_is_gone() throws Exception {
-      SigningKey next = SigningKey.rsa("key-of-december");
+    void of_a_new_key_is_accepted_and_of_a_withdrawn_key_refused() throws Exception {
+      JwtSigningKey next = JwtSigningKey.rsa("key-of-december");
       String byNext = draft().signedBy(next);
       String byOld = draft().signedBy(issuer.key());
       assertEquals(401, status(byNext), "before it is published");
       issuer.publish(next);
       try {
-        becomes(200, byNext);
+        awaitStatus(200, byNext);
         assertEquals(200, status(byOld), "both hold while both are published");
         issuer.withdraw(issuer.key());
-        becomes(401, byOld);
+        awaitStatus(401, byOld);
         assertEquals(200, status(byNext));
       } finally {
         issuer.publish(issuer.key());
         issuer.withdraw(next);
-        becomes(200, byOld);
+        awaitStatus(200, byOld);
       }
     }
 
     @Test
-    void is_taken_by_elliptic_curve_as_well() throws Exception {
-      SigningKey curve = SigningKey.ec("curve-of-november");
+    void is_accepted_with_an_elliptic_curve_key() throws Exception {
+      JwtSigningKey curve = JwtSigningKey.ec("curve-of-november");
       issuer.publish(curve);
       try {
-        becomes(200, draft().signedBy(curve));
+        awaitStatus(200, draft().signedBy(curve));
         assertEquals(
-            401, status(draft().signedBy(SigningKey.ec(curve.id()))), "of another such key");
+            401, status(draft().signedBy(JwtSigningKey.ec(curve.id()))), "of another such key");
         assertEquals(
             401,
-            status(draft().headed("alg", "ES256").signedBy(issuer.key())),
+            status(draft().withHeader("alg", "ES256").signedBy(issuer.key())),
             "an RSA key is no curve");
       } finally {
         issuer.withdraw(curve);
@@ -353,19 +362,19 @@ class TokenAttacksIT {
     }
 
     @Test
-    void goes_on_by_the_last_ones_while_they_cannot_be_read() throws Exception {
+    void uses_the_cached_keys_while_the_key_set_is_unavailable() throws Exception {
       String token = draft().signedBy(issuer.key());
-      becomes(200, token);
-      issuer.silent(true);
+      awaitStatus(200, token);
+      issuer.setUnavailable(true);
       try {
-        Thread.sleep(3_000L * Issuer.KEPT_SECONDS);
+        Thread.sleep(3_000L * FakeTokenIssuer.KEPT_SECONDS);
         assertEquals(200, status(token));
       } finally {
-        issuer.silent(false);
+        issuer.setUnavailable(false);
       }
     }
 
-    private void becomes(int expected, String token) throws InterruptedException {
+    private void awaitStatus(int expected, String token) throws InterruptedException {
       Instant until = Instant.now().plus(PATIENCE);
       int status = status(token);
       while (status != expected && Instant.now().isBefore(until)) {

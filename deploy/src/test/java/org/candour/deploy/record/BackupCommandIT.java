@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.deploy.launch.FrontDoor;
+import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -44,39 +44,40 @@ class BackupCommandIT {
   private final Path backup = folder.resolve("backup");
 
   @Test
-  void while_it_runs_into_an_empty_home_where_the_record_goes_on() throws Exception {
+  void back_up_a_running_service_and_restore_to_an_empty_directory_where_the_audit_trail_continues()
+      throws Exception {
     List<String> before;
     String erased;
     String later;
     try (RunningService service = start(home)) {
-      String token = token(service.address());
-      erased = refer(service.address(), token);
+      String token = token(service.baseUrl());
+      erased = refer(service.baseUrl(), token);
       AtomicBoolean enough = new AtomicBoolean();
       ExecutorService people = Executors.newSingleThreadExecutor();
-      Future<List<String>> work = people.submit(() -> referring(service.address(), token, enough));
-      before = List.of(erased, refer(service.address(), token));
+      Future<List<String>> work = people.submit(() -> referring(service.baseUrl(), token, enough));
+      before = List.of(erased, refer(service.baseUrl(), token));
       run(0, "The record in it was checked", List.of(), home, "backup", backup.toString());
       enough.set(true);
       assertFalse(work.get().isEmpty(), "people went on meanwhile");
       people.shutdown();
-      a_disk_without_room_leaves_no_backup();
-      erase(service.address(), token, erased);
-      later = refer(service.address(), token);
+      a_full_disk_leaves_no_backup();
+      erase(service.baseUrl(), token, erased);
+      later = refer(service.baseUrl(), token);
       awaitSigned();
     }
     run(2, "never writes over anything", List.of(), home, "restore", backup.toString());
     copy(home.resolve("heads"), other.resolve("heads"));
     run(0, "Everything is here as it was", List.of(), other, "restore", backup.toString());
     try (RunningService service = start(other)) {
-      String token = token(service.address());
-      for (String one : before) {
-        assertEquals(200, get(service.address(), token, one).statusCode());
+      String token = token(service.baseUrl());
+      for (String reference : before) {
+        assertEquals(200, get(service.baseUrl(), token, reference).statusCode());
       }
-      assertEquals(404, get(service.address(), token, later).statusCode());
-      String journal = get(service.address(), token, erased + "/journal").body();
+      assertEquals(404, get(service.baseUrl(), token, later).statusCode());
+      String journal = get(service.baseUrl(), token, erased + "/journal").body();
       assertFalse(journal.contains(SECRET), "what was erased since the backup");
-      assertTrue(get(service.address(), token, before.get(1) + "/journal").body().contains(SECRET));
-      refer(service.address(), token);
+      assertTrue(get(service.baseUrl(), token, before.get(1) + "/journal").body().contains(SECRET));
+      refer(service.baseUrl(), token);
     }
     run(0, "The database was restored from a backup", List.of(), other, "verify", "mk-together");
   }
@@ -86,7 +87,7 @@ class BackupCommandIT {
         home, RunningService.freePort(), Map.of("CANDOUR_HEADS_SECONDS", "1"));
   }
 
-  private void a_disk_without_room_leaves_no_backup() throws Exception {
+  private void a_full_disk_leaves_no_backup() throws Exception {
     Path full = folder.resolve("full");
     run(
         2,
@@ -99,7 +100,8 @@ class BackupCommandIT {
   }
 
   private String token(URI address) throws Exception {
-    return FrontDoor.of(http, address).token(new FrontDoor.Person("mk-together", "grace-adeyemi"));
+    return DemoSignInClient.of(http, address)
+        .token(new DemoSignInClient.Person("mk-together", "grace-adeyemi"));
   }
 
   private List<String> referring(URI address, String token, AtomicBoolean enough) throws Exception {
@@ -111,7 +113,7 @@ class BackupCommandIT {
   }
 
   private String refer(URI address, String token) throws Exception {
-    String said =
+    String response =
         post(
             address,
             token,
@@ -120,8 +122,8 @@ class BackupCommandIT {
                 + " 'abuse': 'known', 'seriously-harmed': true}, 'answers': {'reason': '"
                 + SECRET
                 + "'}}");
-    Matcher reference = REFERENCE.matcher(said);
-    assertTrue(reference.find(), said);
+    Matcher reference = REFERENCE.matcher(response);
+    assertTrue(reference.find(), response);
     return reference.group();
   }
 
@@ -189,7 +191,7 @@ class BackupCommandIT {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add(
         "-XX:-UsePerfData"); // otherwise the JVM's perf data file is the first to exceed the size
-                             // limit
+    // limit
     command.add("-Dcandour.home=" + home);
     command.add("-jar");
     command.add(Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString());
@@ -201,9 +203,9 @@ class BackupCommandIT {
             .redirectOutput(output.toFile())
             .start();
     assertTrue(process.waitFor(10, TimeUnit.MINUTES), "it hangs");
-    String said = Files.readString(output);
-    assertEquals(code, process.exitValue(), said);
-    assertTrue(said.contains(words), said);
-    assertFalse(said.contains("\tat "), said);
+    String printed = Files.readString(output);
+    assertEquals(code, process.exitValue(), printed);
+    assertTrue(printed.contains(words), printed);
+    assertFalse(printed.contains("\tat "), printed);
   }
 }

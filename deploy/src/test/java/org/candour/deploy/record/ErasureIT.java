@@ -1,8 +1,8 @@
 package org.candour.deploy.record;
 
-import static org.candour.deploy.record.RecordGround.done;
-import static org.candour.deploy.record.RecordGround.file;
-import static org.candour.deploy.record.RecordGround.keyed;
+import static org.candour.deploy.record.DemoStoreFixture.done;
+import static org.candour.deploy.record.DemoStoreFixture.file;
+import static org.candour.deploy.record.DemoStoreFixture.keyed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,22 +17,22 @@ import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.meetings.BodyView;
 import org.candour.casework.people.PeopleView;
-import org.candour.casework.record.Exports;
+import org.candour.casework.record.CaseExportService;
 import org.candour.criteria.Value;
-import org.candour.journal.Basis;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.PersonNamed;
-import org.candour.proof.Checked;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.PersonNamed;
+import org.candour.proof.VerificationReport;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
-import org.candour.time.On;
+import org.candour.time.LondonTime;
+import org.candour.time.OnDate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -42,16 +42,16 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Erased data is gone, and the audit trail still verifies")
 class ErasureIT {
   private static final PartnershipId MK = new PartnershipId("mk-together");
-  private static final Who TEAM = new Who(MK, new PersonId("grace-adeyemi"));
+  private static final TenantUser TEAM = new TenantUser(MK, new PersonId("grace-adeyemi"));
   private static final String NAME = "Zebedee Quillfeather";
   private static final String REASON = "Erasure granted on 3 March.";
 
-  private static RecordGround ground;
+  private static DemoStoreFixture ground;
   private static Casework casework;
 
   @BeforeAll
-  static void the_invented_cases_are_there() throws IOException {
-    ground = RecordGround.lay();
+  static void create_the_demo_cases() throws IOException {
+    ground = DemoStoreFixture.create();
     casework = ground.casework();
   }
 
@@ -85,37 +85,37 @@ class ErasureIT {
         done(
             casework
                 .cases()
-                .on(
+                .execute(
                     TEAM,
                     reference,
                     new Command.Correct(2, "subject-name", new Value.Text(NAME + " the second")),
                     keyed("correct-" + System.nanoTime())));
-    ground.heads().seal(MK);
+    ground.heads().signIfChanged(MK);
     List<Command.Erase.Answer> all = named(view, NAME);
     assertEquals(3, all.size(), all.toString());
-    assertFalse(ground.whereverItStands(NAME).isEmpty(), "the search finds it while it is there");
+    assertFalse(ground.columnsContaining(NAME).isEmpty(), "the search finds it while it is there");
     assertTrue(replies(reference) > 0);
 
     CaseView after =
         done(
             casework
                 .cases()
-                .on(
+                .execute(
                     TEAM,
                     reference,
                     new Command.Erase(all, REASON),
-                    Terms.now().having(view.tag())));
+                    CommandOptions.now().withVersionTag(view.tag())));
 
-    assertEquals(List.of(), ground.whereverItStands(NAME));
+    assertEquals(List.of(), ground.columnsContaining(NAME));
     assertEquals(0, replies(reference));
     assertEquals(List.of(), named(after, NAME));
-    Entry last = after.history().get(after.history().size() - 1);
-    assertEquals(3, ((Happening.ValuesErased) last.what()).erased().size());
+    JournalEntry last = after.history().get(after.history().size() - 1);
+    assertEquals(3, ((JournalEvent.ValuesErased) last.what()).erased().size());
     assertEquals(TEAM.person(), last.stamp().by().person());
     assertEquals(REASON, last.what().answers().get("reason").words());
 
-    Exports.File file = ground.exports().ofCase(TEAM, reference).orElseThrow();
-    Checked checked = ground.check(file, MK);
+    CaseExportService.Download file = ground.exports().ofCase(TEAM, reference).orElseThrow();
+    VerificationReport checked = ground.check(file, MK);
     assertEquals(List.of(), checked.faults());
     assertTrue(
         String.join("\n", checked.found()).contains("3 values erased with a record of who and why"),
@@ -133,10 +133,10 @@ class ErasureIT {
   }
 
   @Test
-  void by_nobody_but_the_business_unit_and_not_past_a_change() {
+  void only_by_the_business_unit_and_not_after_a_concurrent_change() {
     String other = "Barnaby Thistlewood";
     CaseView view = ground.refer(TEAM, other);
-    Who somebody =
+    TenantUser somebody =
         ground
             .everybody()
             .filter(w -> w.partnership().equals(MK))
@@ -146,10 +146,12 @@ class ErasureIT {
             .orElseThrow();
     Command.Erase erase = new Command.Erase(named(view, other), "Because.");
     assertTrue(
-        casework.cases().on(somebody, view.reference(), erase, Terms.now())
+        casework.cases().execute(somebody, view.reference(), erase, CommandOptions.now())
             instanceof Outcome.Refused);
     assertTrue(
-        casework.cases().on(TEAM, view.reference(), erase, Terms.now().having("0000"))
+        casework
+                .cases()
+                .execute(TEAM, view.reference(), erase, CommandOptions.now().withVersionTag("0000"))
             instanceof Outcome.Changed);
     assertEquals(
         2, named(casework.cases().view(TEAM, view.reference()).orElseThrow(), other).size());
@@ -168,12 +170,14 @@ class ErasureIT {
     return done(
         casework
             .people()
-            .on(TEAM, new Command.NamePerson(person, name), keyed("name-" + System.nanoTime())));
+            .execute(
+                TEAM, new Command.NamePerson(person, name), keyed("name-" + System.nanoTime())));
   }
 
   private static List<Command.Erase.Answer> namesOf(PersonId person) {
     return casework.record().ofPartnership(TEAM).orElseThrow().entries().stream()
-        .filter(e -> e.what() instanceof PersonNamed it && it.person().equals(person))
+        .filter(
+            e -> e.what() instanceof PersonNamed personNamed && personNamed.person().equals(person))
         .map(e -> new Command.Erase.Answer(e.place(), PersonNamed.NAME))
         .toList();
   }
@@ -184,33 +188,39 @@ class ErasureIT {
     PersonId person = new PersonId("erased-" + System.nanoTime());
     named(person, name);
     named(person, name + " the second");
-    assertFalse(ground.whereverItStands(name).isEmpty(), "the search finds it while it is there");
+    assertFalse(ground.columnsContaining(name).isEmpty(), "the search finds it while it is there");
     assertTrue(replies("people") > 0);
     List<Command.Erase.Answer> all = namesOf(person);
     assertEquals(2, all.size());
 
     Command.Erase erase = new Command.Erase(all, REASON);
-    Who other = other();
-    assertTrue(casework.people().on(other, erase, Terms.now()) instanceof Outcome.Refused);
+    TenantUser other = other();
     assertTrue(
-        casework.people().on(TEAM, erase, Terms.now().having("0000")) instanceof Outcome.Changed);
-    PeopleView after = done(casework.people().on(TEAM, erase, Terms.now().having(people().tag())));
+        casework.people().execute(other, erase, CommandOptions.now()) instanceof Outcome.Refused);
+    assertTrue(
+        casework.people().execute(TEAM, erase, CommandOptions.now().withVersionTag("0000"))
+            instanceof Outcome.Changed);
+    PeopleView after =
+        done(
+            casework
+                .people()
+                .execute(TEAM, erase, CommandOptions.now().withVersionTag(people().tag())));
 
-    assertEquals(List.of(), ground.whereverItStands(name));
+    assertEquals(List.of(), ground.columnsContaining(name));
     assertEquals(0, replies("people"));
     assertEquals("Name erased", after.names().get(person.value()));
     assertTrue(after.roster().knows(person), "they are still somebody");
     assertTrue(
-        casework.people().on(TEAM, erase, Terms.now().having(people().tag()))
+        casework.people().execute(TEAM, erase, CommandOptions.now().withVersionTag(people().tag()))
             instanceof Outcome.Refused,
         "once");
-    ground.heads().seal(MK);
+    ground.heads().signIfChanged(MK);
     assertEquals("0", ground.verified(MK.value()));
     assertEquals("Ann Third", named(person, "Ann Third").names().get(person.value()));
   }
 
   /** Returns a user of the partnership who is not in the business unit. */
-  private static Who other() {
+  private static TenantUser other() {
     return ground
         .everybody()
         .filter(w -> w.partnership().equals(MK))
@@ -221,60 +231,69 @@ class ErasureIT {
 
   @Test
   void of_a_duty_that_was_done_and_of_nothing_else_of_it() throws SQLException {
-    String said = "Philomena Tarbuck was interviewed.";
+    String note = "Philomena Tarbuck was interviewed.";
     String duty = "rapid-review-audit";
-    Terms report = reported(0);
+    CommandOptions report = reported(0);
     BodyView done =
-        done(casework.duties().done(TEAM, new Command.DoDuty(duty, Optional.of(said)), report));
-    assertFalse(ground.whereverItStands(said).isEmpty(), "the search finds it while it is there");
-    Entry entry = done.done().get(0);
-    assertEquals(said, entry.what().answers().get(Happening.DutyDone.NOTE).words());
+        done(
+            casework
+                .duties()
+                .recordDone(TEAM, new Command.DoDuty(duty, Optional.of(note)), report));
+    assertFalse(ground.columnsContaining(note).isEmpty(), "the search finds it while it is there");
+    JournalEntry entry = done.done().get(0);
+    assertEquals(note, entry.what().answers().get(JournalEvent.DutyDone.NOTE).words());
     Command.Erase erase =
         new Command.Erase(
-            List.of(new Command.Erase.Answer(entry.place(), Happening.DutyDone.NOTE)), REASON);
+            List.of(new Command.Erase.Answer(entry.place(), JournalEvent.DutyDone.NOTE)), REASON);
     assertTrue(
-        casework.duties().erased(other(), duty, erase, Terms.now()) instanceof Outcome.Refused);
+        casework.duties().erase(other(), duty, erase, CommandOptions.now())
+            instanceof Outcome.Refused);
 
-    BodyView after = done(casework.duties().erased(TEAM, duty, erase, Terms.now()));
+    BodyView after = done(casework.duties().erase(TEAM, duty, erase, CommandOptions.now()));
 
-    assertEquals(List.of(), ground.whereverItStands(said));
+    assertEquals(List.of(), ground.columnsContaining(note));
     assertEquals(done.done().size(), after.done().size(), "that it was done stays");
-    ground.heads().seal(MK);
+    ground.heads().signIfChanged(MK);
     assertEquals("0", ground.verified(MK.value()));
   }
 
   @Test
-  void of_what_was_taken_back_too_and_the_erasure_itself_stays() throws SQLException {
-    String said = "Cuthbert Oakapple was seen.";
+  void of_withdrawn_entries_too_and_the_erasure_itself_stays() throws SQLException {
+    String note = "Cuthbert Oakapple was seen.";
     String duty = "rapid-review-audit";
     BodyView done =
         done(
-            casework.duties().done(TEAM, new Command.DoDuty(duty, Optional.of(said)), reported(1)));
+            casework
+                .duties()
+                .recordDone(TEAM, new Command.DoDuty(duty, Optional.of(note)), reported(1)));
     long place = done.done().get(0).place();
-    BodyView back = done(casework.duties().takenBack(TEAM, takesBack(duty, place), Terms.now()));
+    BodyView back =
+        done(casework.duties().withdraw(TEAM, withdrawal(duty, place), CommandOptions.now()));
     assertEquals(
-        List.of(place), back.notCounted().stream().map(Entry::place).limit(1).toList(), said);
+        List.of(place),
+        back.notCounted().stream().map(JournalEntry::place).limit(1).toList(),
+        note);
     Command.Erase erase =
         new Command.Erase(
-            List.of(new Command.Erase.Answer(place, Happening.DutyDone.NOTE)), REASON);
-    done(casework.duties().erased(TEAM, duty, erase, Terms.now()));
-    assertEquals(List.of(), ground.whereverItStands(said));
+            List.of(new Command.Erase.Answer(place, JournalEvent.DutyDone.NOTE)), REASON);
+    done(casework.duties().erase(TEAM, duty, erase, CommandOptions.now()));
+    assertEquals(List.of(), ground.columnsContaining(note));
     for (long later = place; later < place + 4; later++) {
       assertTrue(
-          casework.duties().takenBack(TEAM, takesBack(duty, later), Terms.now())
+          casework.duties().withdraw(TEAM, withdrawal(duty, later), CommandOptions.now())
               instanceof Outcome.Refused,
           "neither what was taken back, nor that, nor the erasure is taken back");
     }
   }
 
-  private static Command.TakeBackDuty takesBack(String duty, long place) {
+  private static Command.TakeBackDuty withdrawal(String duty, long place) {
     return new Command.TakeBackDuty(duty, place);
   }
 
-  private static Terms reported(int daysAgo) {
-    return new Terms(
-        Basis.REPORT,
-        Optional.of(new On(LocalDate.now(Civil.LONDON).minusDays(daysAgo))),
+  private static CommandOptions reported(int daysAgo) {
+    return new CommandOptions(
+        EntryBasis.REPORT,
+        Optional.of(new OnDate(LocalDate.now(LondonTime.LONDON).minusDays(daysAgo))),
         Optional.empty(),
         Optional.empty(),
         Optional.of("duty-" + System.nanoTime()));

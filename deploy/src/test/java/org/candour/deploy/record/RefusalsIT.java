@@ -9,8 +9,8 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.Optional;
 import org.candour.api.identity.TokenIssuer;
-import org.candour.deploy.api.Client;
-import org.candour.deploy.api.Schemas;
+import org.candour.deploy.api.ServedOpenApiSchemas;
+import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.container.ApplicationWar;
 import org.candour.tenancy.PersonId;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -35,35 +35,37 @@ class RefusalsIT {
     return ApplicationWar.with();
   }
 
-  private Client as(String person) {
+  private TestApiClient as(String person) {
     URI api = application.resolve("api");
-    Client nobody = new Client(api, Optional.empty(), new Schemas("components: {}"));
-    Schemas schemas =
-        new Schemas(nobody.send(nobody.request("/openapi").GET()).must(200).whole().body());
+    TestApiClient nobody =
+        new TestApiClient(api, Optional.empty(), new ServedOpenApiSchemas("components: {}"));
+    ServedOpenApiSchemas schemas =
+        new ServedOpenApiSchemas(
+            nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body());
     String token =
         new TokenIssuer(
                 System.getProperty("candour.demonstration.signing-key"),
                 System.getProperty("mp.jwt.verify.issuer"),
                 "candour")
             .issue(new PersonId(person), Instant.now());
-    return new Client(api, Optional.of(token), schemas);
+    return new TestApiClient(api, Optional.of(token), schemas);
   }
 
   @Test
-  void is_there_at_once_for_the_business_unit_and_the_scrutineer_and_for_nobody_else() {
-    Client team = as("grace-adeyemi");
+  void is_visible_at_once_and_only_to_the_business_unit_and_the_scrutineer() {
+    TestApiClient team = as("grace-adeyemi");
     String at = MK + "/cases/" + team.get(MK + "/cases").body().at("/cases/0/reference").asText();
     String tooEarly =
         "{'do': 'endorse', 'review': 'review-1', 'step': 'no-such-step', 'outcome': 'yes'}";
     int status = team.post(at + "/entries", tooEarly, "If-Match", "\"0000\"").status();
     assertTrue(status == 409 || status == 412 || status == 422, "" + status);
-    for (Client reader : new Client[] {team, as("imran-qureshi")}) {
+    for (TestApiClient reader : new TestApiClient[] {team, as("imran-qureshi")}) {
       JsonNode newest = reader.get(MK + "/refusals", "Refusals").body().at("/refusals/0");
       assertEquals("Grace Adeyemi", newest.path("name").asText());
       assertEquals("endorse", newest.path("operation").asText());
       assertTrue(at.endsWith(newest.path("reference").asText("none")), newest.toString());
       assertFalse(newest.toString().contains("no-such-step"));
     }
-    as("angela-dunn").get(MK + "/refusals").must(404);
+    as("angela-dunn").get(MK + "/refusals").expectStatus(404);
   }
 }

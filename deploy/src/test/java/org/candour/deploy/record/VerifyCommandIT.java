@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import org.candour.deploy.launch.FrontDoor;
+import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -30,29 +30,29 @@ class VerifyCommandIT {
   private final Path exported = home.resolveSibling(home.getFileName() + ".zip");
 
   /** The command's exit code and output. */
-  private record Ended(int code, String said) {
-    Ended must(int expected, String words) {
-      assertEquals(expected, code, said);
-      assertTrue(said.contains(words), said);
-      assertFalse(said.contains("\tat "), said);
+  private record CommandResult(int code, String output) {
+    CommandResult expect(int expected, String words) {
+      assertEquals(expected, code, output);
+      assertTrue(output.contains(words), output);
+      assertFalse(output.contains("\tat "), output);
       return this;
     }
   }
 
   @Test
-  void reads_a_home_once_its_service_has_stopped_and_an_exported_case_at_any_time()
+  void reads_a_data_directory_once_its_service_has_stopped_and_an_exported_case_at_any_time()
       throws Exception {
     try (RunningService service = RunningService.start(home, RunningService.freePort(), Map.of())) {
       export(service);
-      verify().must(2, "The record was not checked. ");
+      verify().expect(2, "The record was not checked. ");
     }
-    verify().must(0, "Partnership mk-together: as it was written.");
-    verify("kent").must(0, "Partnership kent");
-    verify("no-such-partnership").must(2, "no-such-partnership");
-    verify(exported.toString()).must(0, "The key is the one in the file.");
+    verify().expect(0, "Partnership mk-together: as it was written.");
+    verify("kent").expect(0, "Partnership kent");
+    verify("no-such-partnership").expect(2, "no-such-partnership");
+    verify(exported.toString()).expect(0, "The key is the one in the file.");
     verify("--keys", home.resolve("heads/mk-together.keys").toString(), exported.toString())
-        .must(0, "");
-    verify("no-such-file.zip").must(2, "no-such-file.zip");
+        .expect(0, "");
+    verify("no-such-file.zip").expect(2, "no-such-file.zip");
     byte[] content = Files.readAllBytes(exported);
     Files.write(exported, java.util.Arrays.copyOf(content, content.length / 2));
     assertFalse(verify(exported.toString()).code() == 0, "half of a file");
@@ -61,13 +61,13 @@ class VerifyCommandIT {
   private void export(RunningService service) throws IOException, InterruptedException {
     HttpClient http = HttpClient.newHttpClient();
     String token =
-        FrontDoor.of(http, service.address())
-            .token(new FrontDoor.Person("mk-together", "grace-adeyemi"));
+        DemoSignInClient.of(http, service.baseUrl())
+            .token(new DemoSignInClient.Person("mk-together", "grace-adeyemi"));
     HttpResponse<byte[]> answer =
         http.send(
             HttpRequest.newBuilder(
                     service
-                        .address()
+                        .baseUrl()
                         .resolve("/api/partnerships/mk-together/cases/MK-2026-0001/export"))
                 .header("Authorization", "Bearer " + token)
                 .build(),
@@ -76,7 +76,7 @@ class VerifyCommandIT {
     Files.write(exported, answer.body());
   }
 
-  private Ended verify(String... arguments) throws IOException, InterruptedException {
+  private CommandResult verify(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-Dcandour.home=" + home);
@@ -91,6 +91,6 @@ class VerifyCommandIT {
             .redirectOutput(output.toFile())
             .start();
     assertTrue(process.waitFor(3, TimeUnit.MINUTES), "it hangs");
-    return new Ended(process.exitValue(), Files.readString(output));
+    return new CommandResult(process.exitValue(), Files.readString(output));
   }
 }

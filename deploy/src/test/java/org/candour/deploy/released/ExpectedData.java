@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.assertj.core.api.SoftAssertions;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 
 /** Compares a running service with the {@code expected.json} of a release. */
 final class ExpectedData {
@@ -72,7 +72,7 @@ final class ExpectedData {
         byte[] content = service.read(person(file), path(file));
         softly.assertThat(content).as(path(file)).hasSize(file.get("length").asInt());
         softly
-            .assertThat(Octets.of(content).sha256().hex())
+            .assertThat(ByteString.of(content).sha256().hex())
             .as(path(file))
             .isEqualTo(file.get("sha256").asText());
       } else {

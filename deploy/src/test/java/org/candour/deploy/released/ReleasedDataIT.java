@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.candour.deploy.database.EmbeddedDatabase;
 import org.candour.deploy.database.ReleasedDatabase;
-import org.candour.deploy.settings.Home;
+import org.candour.deploy.settings.DataDirectory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ class ReleasedDataIT {
 
   @Test
   void opens_whole_from_its_database_and_keeps_its_policies() throws Exception {
-    try (Home taken = Home.take(home);
+    try (DataDirectory taken = DataDirectory.acquire(home);
         EmbeddedDatabase database = EmbeddedDatabase.start(DIST.resolve("mariadb"), taken)) {
       ReleasedDatabase.load(database.owner(), RELEASE);
     }

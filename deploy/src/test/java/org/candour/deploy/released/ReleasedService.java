@@ -75,7 +75,7 @@ final class ReleasedService implements AutoCloseable {
   }
 
   private HttpRequest.Builder request(String person, String path) {
-    return HttpRequest.newBuilder(service.address().resolve(path))
+    return HttpRequest.newBuilder(service.baseUrl().resolve(path))
         .header("Authorization", "Bearer " + issuer.issue(new PersonId(person), Instant.now()))
         .header("Candour-Description", DESCRIPTION);
   }

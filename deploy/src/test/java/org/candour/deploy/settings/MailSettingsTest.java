@@ -22,22 +22,23 @@ class MailSettingsTest {
           "CANDOUR_MAIL_FROM", "candour@example.org",
           "CANDOUR_ADDRESS_PUBLIC", "https://candour.example.org");
 
-  private static Map<String, String> with(String... more) throws CannotStart {
+  private static Map<String, String> with(String... more) throws StartupException {
     Map<String, String> all = new HashMap<>(LEAST);
     for (int i = 0; i < more.length; i += 2) {
       all.put(more[i], more[i + 1]);
     }
-    return MailSettings.forTheApplication(new Settings(new Properties(), all));
+    return MailSettings.applicationProperties(new LauncherSettings(new Properties(), all));
   }
 
   @Test
-  void is_none_unless_it_is_named() throws CannotStart {
+  void is_absent_unless_configured() throws StartupException {
     assertEquals(
-        Map.of(), MailSettings.forTheApplication(new Settings(new Properties(), Map.of())));
+        Map.of(),
+        MailSettings.applicationProperties(new LauncherSettings(new Properties(), Map.of())));
   }
 
   @Test
-  void encrypts_unless_it_is_told_otherwise() throws CannotStart {
+  void encrypts_unless_it_is_told_otherwise() throws StartupException {
     assertEquals("starttls", with().get("candour.mail.encryption"));
     assertEquals("587", with().get("candour.mail.port"));
   }
@@ -73,7 +74,8 @@ class MailSettingsTest {
   }
 
   private static void assertRefused(String says, String... more) {
-    String refused = String.valueOf(assertThrows(CannotStart.class, () -> with(more)).getMessage());
+    String refused =
+        String.valueOf(assertThrows(StartupException.class, () -> with(more)).getMessage());
     assertTrue(refused.contains(says), refused);
   }
 }

@@ -23,7 +23,7 @@ class SettingNamesTest {
    * Returns the documented setting names. A name starting with a dot replaces the last segment of
    * the first name in its row.
    */
-  private static Set<String> onThePage() throws IOException {
+  private static Set<String> documentedNames() throws IOException {
     Set<String> names = new TreeSet<>();
     Matcher rows = ROW.matcher(Files.readString(Path.of("docs/settings.md")));
     while (rows.find()) {
@@ -42,8 +42,8 @@ class SettingNamesTest {
   }
 
   @Test
-  void are_those_on_the_page_about_them() throws IOException {
-    assertEquals(onThePage(), new TreeSet<>(SettingNames.OURS));
+  void match_the_documentation() throws IOException {
+    assertEquals(documentedNames(), new TreeSet<>(SettingNames.SERVICE_SETTINGS));
   }
 
   @Test
@@ -63,6 +63,6 @@ class SettingNamesTest {
             "PATH", "x");
     assertEquals(
         Set.of("CANDOUR_PORT", "Candour_Db_Url", "CANDOUR_HOEM"),
-        new Settings(properties, environment).unknown());
+        new LauncherSettings(properties, environment).unknown());
   }
 }

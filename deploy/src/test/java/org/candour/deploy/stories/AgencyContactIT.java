@@ -9,7 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.candour.deploy.browser.Visitor;
+import org.candour.deploy.browser.BrowserUser;
 import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
@@ -18,37 +18,37 @@ import org.junit.jupiter.api.Tag;
 
 @Tag("long")
 @DisplayName("An agency's contact answers what a mail asks")
-class AgencyContactIT extends Story {
+class AgencyContactIT extends AbstractUserStory {
   private static final String KNOWN = "answer-what-is-known";
 
   @Override
   void story() throws Exception {
-    Visitor grace = signsIn("Grace Adeyemi").beside();
-    String aCase = Before.rapidReview(grace, "Child Juniper");
-    Colleague tom = comes(ServiceWithMail.PARTNERSHIP);
+    BrowserUser grace = signsIn("Grace Adeyemi").untracked();
+    String aCase = StorySetup.rapidReview(grace, "Child Juniper");
+    StoryUser tom = openBrowser(ServiceWithMail.PARTNERSHIP);
     followsTheMail(tom, aCase);
-    answersHalf(tom);
+    savesADraft(tom);
     comesBack(tom, aCase);
-    bringsTheChronology(tom);
+    importsTheChronology(tom);
     attachesAFile(tom);
     letsAColleagueWrite(tom);
-    Colleague karen = signsIn("Karen Shaw");
+    StoryUser karen = signsIn("Karen Shaw");
     theColleagueSendsIt(karen, aCase);
     grace.page().navigate(aCase + "/history");
-    grace.says("I have asked both officers.");
+    grace.assertShows("I have asked both officers.");
     grace.page().locator("a:has-text('Read the chronology')").first().click();
-    grace.says("The last call was about the dog.");
+    grace.assertShows("The last call was about the dog.");
   }
 
-  private void followsTheMail(Colleague tom, String aCase) throws Exception {
-    Letter asked = mailTo("tom-ferris", Before.reference(aCase), "/return");
+  private void followsTheMail(StoryUser tom, String aCase) throws Exception {
+    ReceivedEmail asked = mailTo("tom-ferris", StorySetup.reference(aCase), "/return");
     assertFalse(asked.has("Juniper"), asked.text());
     tom.opens(asked.link("/return"));
     tom.presses("Tom Ferris");
     tom.reads("Answer for Thames Valley Police", "Until it is sent, nobody outside");
   }
 
-  private void answersHalf(Colleague tom) {
+  private void savesADraft(StoryUser tom) {
     job("Answer as an agency");
     tom.answers(KNOWN, "Three calls in two years.");
     tom.presses("Save for later");
@@ -57,24 +57,24 @@ class AgencyContactIT extends Story {
     tom.presses("Sign out");
   }
 
-  private static void comesBack(Colleague tom, String aCase) {
+  private static void comesBack(StoryUser tom, String aCase) {
     tom.signsIn("Tom Ferris");
-    tom.takesUpWhatIsDue(Before.reference(aCase));
+    tom.takesUpWhatIsDue(StorySetup.reference(aCase));
     assertEquals(
         "Three calls in two years.", tom.page().locator("[name='" + KNOWN + "']").inputValue());
   }
 
-  private void bringsTheChronology(Colleague tom) throws IOException {
+  private void importsTheChronology(StoryUser tom) throws IOException {
     job("Answer as an agency");
     tom.presses("Write the chronology");
     tom.follows("Use a spreadsheet");
-    byte[] template = tom.takes("Download a spreadsheet with the right columns");
+    byte[] template = tom.downloads("Download a spreadsheet with the right columns");
     job("");
-    tom.brings("file", filled(template, "31/2/2025"));
+    tom.uploads("file", filled(template, "31/2/2025"));
     tom.presses("Read it");
     tom.reads("Nothing is saved yet: some cells cannot be read", "A2");
     job("Answer as an agency");
-    tom.brings("file", filled(template, "14/2/25"));
+    tom.uploads("file", filled(template, "14/2/25"));
     tom.presses("Read it");
     tom.reads("14 February 2025", "An officer called");
     tom.presses("They are right: save them");
@@ -99,25 +99,25 @@ class AgencyContactIT extends Story {
         "Calls.csv", "application/octet-stream", text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private void attachesAFile(Colleague tom) {
+  private void attachesAFile(StoryUser tom) {
     job("Answer as an agency");
     tom.presses("Attach files");
     byte[] log = "%PDF-1.7 calls %%EOF".getBytes(StandardCharsets.US_ASCII);
-    tom.brings("files", new FilePayload("Calls.pdf", "application/pdf", log));
+    tom.uploads("files", new FilePayload("Calls.pdf", "application/pdf", log));
     tom.presses("Attach");
     tom.reads("What you sent has been attached", "Calls.pdf");
     job("");
   }
 
-  private static void letsAColleagueWrite(Colleague tom) {
+  private static void letsAColleagueWrite(StoryUser tom) {
     tom.follows("let them open the case");
     tom.answers("person", "karen-shaw");
     tom.presses("Let them open the case");
     tom.reads("It has been recorded who may open the case");
   }
 
-  private void theColleagueSendsIt(Colleague karen, String aCase) {
-    karen.takesUpWhatIsDue(Before.reference(aCase));
+  private void theColleagueSendsIt(StoryUser karen, String aCase) {
+    karen.takesUpWhatIsDue(StorySetup.reference(aCase));
     karen.reads("Last saved by Tom Ferris", "Calls.pdf");
     karen.answers(KNOWN, "Three calls in two years. I have asked both officers.");
     job("Answer as an agency");

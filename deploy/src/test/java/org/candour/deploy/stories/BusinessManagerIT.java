@@ -8,24 +8,24 @@ import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Map;
-import org.candour.deploy.browser.Visitor;
+import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.DisplayName;
 
 @DisplayName("A business manager takes a referral to its actions")
-class BusinessManagerIT extends Story {
-  private static final LocalDate TODAY = Visitor.weekdaysAgo(0);
+class BusinessManagerIT extends AbstractUserStory {
+  private static final LocalDate TODAY = BrowserUser.weekdaysAgo(0);
 
   private String aCase = "";
   private String reference = "";
 
   @Override
   void story() throws Exception {
-    Colleague tom = signsIn("Tom Ferris");
+    StoryUser tom = signsIn("Tom Ferris");
     aReferralArrives(tom);
-    Colleague grace = signsIn("Grace Adeyemi");
+    StoryUser grace = signsIn("Grace Adeyemi");
     seesWhatIsDueToday(grace);
     dayOne(grace);
-    tellsPeople(grace);
+    notifiesPeople(grace);
     asksTheAgencies(grace);
     remindsThem(grace);
     theyAnswer(tom, signsIn("Priya Nair"));
@@ -34,11 +34,11 @@ class BusinessManagerIT extends Story {
     holdsTheMeeting(grace, meeting);
     writesTheMinutes(grace);
     agreesTheActions(grace);
-    theScrutineerAgrees(signsIn("Imran Qureshi").beside());
+    theScrutineerAgrees(signsIn("Imran Qureshi").untracked());
     findsTheCaseAgain(grace);
   }
 
-  private void aReferralArrives(Colleague tom) {
+  private void aReferralArrives(StoryUser tom) {
     job("Refer");
     tom.goesTo("Refer a case");
     tom.follows("Rapid Review (child)");
@@ -58,20 +58,20 @@ class BusinessManagerIT extends Story {
     tom.presses("Send the referral");
     tom.reads("the review has begun");
     job("");
-    aCase = tom.address();
+    aCase = tom.url();
     reference = aCase.substring(aCase.lastIndexOf('/') + 1);
   }
 
-  private void seesWhatIsDueToday(Colleague grace) {
+  private void seesWhatIsDueToday(StoryUser grace) {
     job("What must I do today");
     grace.goesTo("Work");
     grace.takesUpWhatIsDue("");
-    assertTrue(grace.address().matches(".*/(steps|duties)(/.+)?"), grace.address());
+    assertTrue(grace.url().matches(".*/(steps|duties)(/.+)?"), grace.url());
     job("");
   }
 
-  private void dayOne(Colleague grace) throws Exception {
-    Letter yours = mailTo("grace-adeyemi", reference);
+  private void dayOne(StoryUser grace) throws Exception {
+    ReceivedEmail yours = mailTo("grace-adeyemi", reference);
     assertFalse(yours.has("Hawthorn"), yours.text());
     grace.opens(yours.link("/cases/" + reference));
     grace.follows("Agreement that the threshold is met");
@@ -80,18 +80,18 @@ class BusinessManagerIT extends Story {
     grace.reads("It has been recorded");
   }
 
-  private void tellsPeople(Colleague grace) throws Exception {
+  private void notifiesPeople(StoryUser grace) throws Exception {
     job("Tell people");
     grace.follows("Rapid review begun and the day 1 notices sent");
     grace.reads("Susan Bright", "Priya Nair");
     grace.presses("Send the notice");
     grace.reads("The notice is on its way");
     job("");
-    Letter told = mailTo("susan-bright", reference, "A rapid review has begun.");
+    ReceivedEmail told = mailTo("susan-bright", reference, "A rapid review has begun.");
     assertFalse(told.has("Hawthorn"), told.text());
   }
 
-  private void asksTheAgencies(Colleague grace) {
+  private void asksTheAgencies(StoryUser grace) {
     grace.opens(aCase);
     grace.reads("None has been asked yet");
     job("Ask the agencies");
@@ -103,7 +103,7 @@ class BusinessManagerIT extends Story {
     job("");
   }
 
-  private void remindsThem(Colleague grace) {
+  private void remindsThem(StoryUser grace) {
     grace.opens(aCase);
     job("Who has not answered");
     grace.reads("Thames Valley Police", "Milton Keynes University Hospital");
@@ -113,12 +113,12 @@ class BusinessManagerIT extends Story {
     job("");
   }
 
-  private void theyAnswer(Colleague tom, Colleague priya) {
-    tom.beside().answersForAgency(aCase, "agency-information", "return");
-    priya.beside().answersForAgency(aCase, "agency-information", "nothing-held");
+  private void theyAnswer(StoryUser tom, StoryUser priya) {
+    tom.untracked().answersForAgency(aCase, "agency-information", "return");
+    priya.untracked().answersForAgency(aCase, "agency-information", "nothing-held");
   }
 
-  private String preparesTheMeeting(Colleague grace) {
+  private String preparesTheMeeting(StoryUser grace) {
     grace.opens(aCase + "/history");
     grace.waitsFor("went by mail to everybody it goes to");
     job("Prepare a meeting");
@@ -133,25 +133,25 @@ class BusinessManagerIT extends Story {
       grace.presses("Put it on the agenda");
     }
     grace.reads("The case is on the agenda");
-    grace.unfolds("Add a joining link");
+    grace.expands("Add a joining link");
     grace.answers("link", "https://video.example.org/panel");
     grace.presses("Save the link");
     grace.reads("The joining link has been saved");
-    return grace.address();
+    return grace.url();
   }
 
-  private void makesThePack(Colleague grace) throws IOException {
+  private void makesThePack(StoryUser grace) throws IOException {
     grace.follows("Pack for this meeting");
     grace.presses("Make the pack");
     grace.waitsFor("Download as a PDF");
     job("");
-    String pack = read(grace.takes("Download as a PDF"));
+    String pack = read(grace.downloads("Download as a PDF"));
     assertTrue(pack.contains("OFFICIAL-SENSITIVE"), pack);
     assertTrue(pack.contains("An infant has injuries that nobody can explain."), pack);
     assertTrue(pack.contains("What does your agency know?"), pack);
   }
 
-  private void holdsTheMeeting(Colleague grace, String meeting) {
+  private void holdsTheMeeting(StoryUser grace, String meeting) {
     job("Hold it");
     grace.opens(meeting);
     for (String person : new String[] {"helen-marsh", "susan-bright", "tom-ferris"}) {
@@ -164,14 +164,14 @@ class BusinessManagerIT extends Story {
     grace.presses("Continue");
     isToldWhatIsMissing(grace);
     job("Hold it");
-    grace.beside().answersTheRest();
-    grace.beside().allVoteFor();
+    grace.untracked().answersTheRest();
+    grace.untracked().allVoteFor();
     grace.presses("Continue");
     grace.presses("Record the decision");
     grace.reads("The decision has been recorded");
   }
 
-  private void isToldWhatIsMissing(Colleague grace) {
+  private void isToldWhatIsMissing(StoryUser grace) {
     job("");
     grace.presses("Continue");
     Page page = grace.page();
@@ -182,7 +182,7 @@ class BusinessManagerIT extends Story {
     assertEquals(1, page.locator(".govuk-error-summary li:has(> " + rule + ") a").count());
   }
 
-  private void writesTheMinutes(Colleague grace) {
+  private void writesTheMinutes(StoryUser grace) {
     grace.follows("Minutes of this meeting");
     grace.followsTo("/parts/other-business");
     grace.answers("text", "The ward is thanked.");
@@ -193,7 +193,7 @@ class BusinessManagerIT extends Story {
     job("");
   }
 
-  private void agreesTheActions(Colleague grace) {
+  private void agreesTheActions(StoryUser grace) {
     grace.opens(aCase);
     job("After the decision");
     grace.followsTo("/actions");
@@ -207,15 +207,15 @@ class BusinessManagerIT extends Story {
     job("");
   }
 
-  private void theScrutineerAgrees(Visitor imran) {
+  private void theScrutineerAgrees(BrowserUser imran) {
     imran.choose(aCase, "scrutineer", "endorse");
     imran.answer("option", "agrees");
     imran.press("Continue");
     imran.press("Record");
-    imran.says("It has been recorded");
+    imran.assertShows("It has been recorded");
   }
 
-  private void findsTheCaseAgain(Colleague grace) {
+  private void findsTheCaseAgain(StoryUser grace) {
     job("Find a case");
     grace.page().locator("#find-text").fill("hawthorn child");
     grace.presses("Find");

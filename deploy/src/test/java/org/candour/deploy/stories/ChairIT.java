@@ -10,22 +10,22 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.candour.deploy.browser.Visitor;
+import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 
 @Tag("long")
 @DisplayName("A chair settles what the panel disagrees on, and confirms the minutes")
-class ChairIT extends Story {
+class ChairIT extends AbstractUserStory {
 
   @Override
   void story() throws Exception {
-    Visitor grace = signsIn("Grace Adeyemi").beside();
+    BrowserUser grace = signsIn("Grace Adeyemi").untracked();
     String aCase = thePanelDisagrees(grace);
     oneMemberAgreesElsewhere(signsIn("David Oyelaran"), aCase);
-    String meeting = grace.setsMeeting(aCase, "recommendation");
+    String meeting = grace.schedulesMeeting(aCase, "recommendation");
     assertTrue(meeting.contains("/mktsp/"), meeting);
-    Colleague karen = signsIn("Karen Shaw");
+    StoryUser karen = signsIn("Karen Shaw");
     seesWhoIsMissing(karen, meeting);
     takesTheChair(karen);
     decidesOnceItIsQuorate(karen);
@@ -35,11 +35,11 @@ class ChairIT extends Story {
   }
 
   /** The panel meets about an adult's case, and one member disagrees. */
-  private static String thePanelDisagrees(Visitor grace) {
+  private static String thePanelDisagrees(BrowserUser grace) {
     Map<String, String> facts = new HashMap<>();
     facts.put("subject", "adult");
     facts.put("subject-name", "Adult Sycamore");
-    facts.put("professional-aware", Visitor.weekdaysAgo(11).toString());
+    facts.put("professional-aware", BrowserUser.weekdaysAgo(11).toString());
     facts.put("abuse", "suspected");
     facts.put("died", "no");
     facts.put("seriously-harmed", "yes");
@@ -47,28 +47,28 @@ class ChairIT extends Story {
     facts.put("care-needs", "yes");
     facts.put("worked-together", "yes");
     facts.put("domestic-death", "no");
-    String aCase = grace.refers("adult-rapid-review", "cnwl", Visitor.weekdaysAgo(10), facts);
-    grace.does(aCase, "begin", Visitor.weekdaysAgo(9));
-    String meeting = grace.setsMeeting(aCase, "recommendation");
+    String aCase = grace.refers("adult-rapid-review", "cnwl", BrowserUser.weekdaysAgo(10), facts);
+    grace.does(aCase, "begin", BrowserUser.weekdaysAgo(9));
+    String meeting = grace.schedulesMeeting(aCase, "recommendation");
     grace.arrive(meeting, "david-oyelaran", "susan-bright", "tom-ferris");
     grace.disagrees(meeting);
     grace.page().navigate(aCase);
-    grace.says("Set the meeting of MK Together Safeguarding Partnership");
+    grace.assertShows("Set the meeting of MK Together Safeguarding Partnership");
     return aCase;
   }
 
-  private static void oneMemberAgreesElsewhere(Colleague david, String aCase) {
+  private static void oneMemberAgreesElsewhere(StoryUser david, String aCase) {
     david.opens(aCase);
     david.follows("Settle the disagreement: with MK Together Safeguarding Partnership");
     david.reads("Each member agrees here for their own part");
     david.chooses("nfa");
-    david.beside().answersTheRest();
+    david.untracked().answersTheRest();
     david.presses("Record");
     david.followsTo("/history");
     david.reads("One member, for their part");
   }
 
-  private static void seesWhoIsMissing(Colleague karen, String meeting) {
+  private static void seesWhoIsMissing(StoryUser karen, String meeting) {
     karen.goesTo("Meetings");
     karen.followsTo(path(meeting));
     karen.reads("You cannot record a decision until");
@@ -80,14 +80,14 @@ class ChairIT extends Story {
     karen.reads("Not quorate", "Central and North West London NHS Foundation Trust");
   }
 
-  private static void takesTheChair(Colleague karen) {
+  private static void takesTheChair(StoryUser karen) {
     karen.reads("May chair every item on this agenda", "May not chair any item on this agenda");
     karen.answers("chair", "karen-shaw");
     karen.presses("Save who is in the chair");
     karen.reads("Karen Shaw is recorded as chairing");
   }
 
-  private static void decidesOnceItIsQuorate(Colleague karen) {
+  private static void decidesOnceItIsQuorate(StoryUser karen) {
     karen.reads("You cannot record a decision until the meeting is quorate", "Rule MK-C-01");
     karen.answers("where-colin-west", "online");
     karen.presses("Save attendance");
@@ -95,39 +95,40 @@ class ChairIT extends Story {
     karen.answers("option", "nfa");
     karen.presses("Continue");
     karen.reads("What is decided here settles it");
-    karen.beside().answersTheRest();
+    karen.untracked().answersTheRest();
     karen.presses("Continue");
     karen.presses("Record the decision");
     karen.reads("The decision has been recorded");
   }
 
-  private static void writesTheMinutes(Visitor grace, String meeting) {
+  private static void writesTheMinutes(BrowserUser grace, String meeting) {
     grace.page().navigate(meeting + "/minutes");
     grace.press("Send them to be confirmed");
-    grace.says("The minutes have been sent to be confirmed");
+    grace.assertShows("The minutes have been sent to be confirmed");
   }
 
-  private void confirmsTheMinutes(Colleague karen, Visitor grace, String meeting) throws Exception {
-    Letter waits = mailTo("karen-shaw", path(meeting) + "/minutes");
+  private void confirmsTheMinutes(StoryUser karen, BrowserUser grace, String meeting)
+      throws Exception {
+    ReceivedEmail waits = mailTo("karen-shaw", path(meeting) + "/minutes");
     karen.opens(waits.link("/minutes"));
     karen.reads("Disagreement settled", "Karen Shaw");
     karen.answers("reason", "Say that Colin West joined late.");
     karen.presses("Send them back");
     karen.reads("You have sent the minutes back");
     grace.page().navigate(meeting + "/minutes");
-    grace.says("Say that Colin West joined late.");
+    grace.assertShows("Say that Colin West joined late.");
     grace.page().locator("a[href$='/parts/other-business']").click();
     grace.answer("text", "Colin West joined late.");
     grace.press("Save");
-    grace.says("Your notes have been saved");
+    grace.assertShows("Your notes have been saved");
     writesTheMinutes(grace, meeting);
     karen.goesTo("Work");
     karen.follows("These minutes wait for you to confirm them");
     karen.reads("Colin West joined late.");
     karen.presses("Confirm the minutes");
     karen.reads("You have confirmed the minutes");
-    assertTrue(read(karen.takes("As a PDF")).contains("Colin West joined late."));
-    assertTrue(readWord(karen.takes("As a Word document")).contains("Colin West joined late."));
+    assertTrue(read(karen.downloads("As a PDF")).contains("Colin West joined late."));
+    assertTrue(readWord(karen.downloads("As a Word document")).contains("Colin West joined late."));
   }
 
   /** Returns the raw text of a Word document. */
@@ -141,16 +142,17 @@ class ChairIT extends Story {
     }
   }
 
-  private static void isToldWhenTheAttendanceWasWrong(Visitor grace, String aCase, String meeting) {
+  private static void isToldWhenTheAttendanceWasWrong(
+      BrowserUser grace, String aCase, String meeting) {
     grace.page().navigate(aCase + "/history");
-    grace.says("Disagreement settled: No further action");
-    grace.says("MK Together Safeguarding Partnership, with");
+    grace.assertShows("Disagreement settled: No further action");
+    grace.assertShows("MK Together Safeguarding Partnership, with");
     grace.page().navigate(meeting);
     grace.page().locator("summary:has-text('Somebody was recorded by mistake')").click();
     grace.page().locator("a:has-text('Withdraw the arrival of Colin West')").first().click();
     grace.press("Withdraw the arrival");
     grace.page().navigate(aCase + "/steps");
-    grace.says("on what is known now it would not have been valid");
+    grace.assertShows("on what is known now it would not have been valid");
     assertEquals(1, grace.page().locator("h2:has-text('To be looked at again')").count(), aCase);
   }
 }

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.options.SelectOption;
 import java.time.LocalDate;
-import org.candour.deploy.browser.Visitor;
+import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 
 @Tag("long")
 @DisplayName("A new colleague accepts an emailed invitation and finds their work")
-class NewColleagueIT extends Story {
+class NewColleagueIT extends AbstractUserStory {
   private static final String JO = "Jo Hartley";
 
   private static final String PARTNERSHIP = "dudley";
@@ -20,24 +20,24 @@ class NewColleagueIT extends Story {
 
   @Override
   void story() throws Exception {
-    Colleague unit = comes(PARTNERSHIP);
+    StoryUser unit = openBrowser(PARTNERSHIP);
     unit.signsIn("Angela Dunn");
     invites(unit);
     String first = link();
     unit.presses("Send again to " + JO);
     String link = link(first);
-    Colleague jo = comes(PARTNERSHIP);
-    comesIn(jo, first, link);
+    StoryUser jo = openBrowser(PARTNERSHIP);
+    acceptsTheInvitation(jo, first, link);
     saysWhoCovers(jo);
-    findsWhatIsTheirs(jo);
-    somebodyElseTriesTheLink(comes(PARTNERSHIP), link);
+    findsTheirWork(jo);
+    anotherUserTriesTheLink(openBrowser(PARTNERSHIP), link);
     unit.goesTo("People");
     unit.reads("Somebody else tried the link of " + JO);
     unit.opens("/p/" + PARTNERSHIP + "/refusals");
     unit.reads("Come in by an invitation", "Somebody who holds nothing here");
   }
 
-  private void invites(Colleague unit) {
+  private void invites(StoryUser unit) {
     job("Add a colleague");
     unit.goesTo("People");
     unit.follows("Invite a person");
@@ -52,7 +52,7 @@ class NewColleagueIT extends Story {
   }
 
   private String link(String... before) throws Exception {
-    Letter letter = mailTo("jo-hartley", "You are invited to Dudley");
+    ReceivedEmail letter = mailTo("jo-hartley", "You are invited to Dudley");
     long end = System.currentTimeMillis() + 60_000;
     while (before.length > 0 && letter.has(before)) { // skip the earlier email
       assertTrue(System.currentTimeMillis() < end, "no newer link");
@@ -63,7 +63,7 @@ class NewColleagueIT extends Story {
     return letter.link("/join/");
   }
 
-  private void comesIn(Colleague jo, String first, String link) {
+  private void acceptsTheInvitation(StoryUser jo, String first, String link) {
     assertEquals(410, jo.page().navigate(first).status());
     jo.reads("There is a newer link");
     jo.opens(link);
@@ -74,8 +74,8 @@ class NewColleagueIT extends Story {
     jo.reads("You have come in", HOLDS);
   }
 
-  private static void saysWhoCovers(Colleague jo) {
-    LocalDate today = Visitor.weekdaysAgo(0);
+  private static void saysWhoCovers(StoryUser jo) {
+    LocalDate today = BrowserUser.weekdaysAgo(0);
     jo.follows("Change telephone, or who covers");
     jo.answers("telephone", "01632 960 001");
     jo.page().locator("#by").selectOption(new SelectOption().setIndex(1));
@@ -85,7 +85,7 @@ class NewColleagueIT extends Story {
     jo.reads("covers for them from");
   }
 
-  private static void findsWhatIsTheirs(Colleague jo) {
+  private static void findsTheirWork(StoryUser jo) {
     jo.goesTo("Work");
     jo.reads("My work", "Meetings ahead");
     jo.goesTo("Cases");
@@ -93,7 +93,7 @@ class NewColleagueIT extends Story {
     jo.reads("What you need to do");
   }
 
-  private static void somebodyElseTriesTheLink(Colleague other, String link) {
+  private static void anotherUserTriesTheLink(StoryUser other, String link) {
     other.opens(link);
     other.follows("Sign in");
     other.presses("Fiona Grant");

@@ -11,34 +11,34 @@ import java.time.ZoneId;
 import java.util.Date;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
-import org.candour.deploy.browser.Visitor;
+import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 
 @Tag("long")
 @DisplayName("A panel member is invited, reads the pack and votes")
-class PanelMemberIT extends Story {
-  private static final LocalDate TODAY = Visitor.weekdaysAgo(0);
+class PanelMemberIT extends AbstractUserStory {
+  private static final LocalDate TODAY = BrowserUser.weekdaysAgo(0);
 
   @Override
   void story() throws Exception {
-    Visitor grace = signsIn("Grace Adeyemi").beside();
-    String aCase = Before.rapidReview(grace, "Child Whitebeam");
-    signsIn("Tom Ferris").beside().answersForAgency(aCase, "agency-information", "return");
-    String meeting = grace.setsMeeting(aCase, "recommendation", TODAY.plusDays(1), "10:00");
-    Colleague susan = comes(ServiceWithMail.PARTNERSHIP);
+    BrowserUser grace = signsIn("Grace Adeyemi").untracked();
+    String aCase = StorySetup.rapidReview(grace, "Child Whitebeam");
+    signsIn("Tom Ferris").untracked().answersForAgency(aCase, "agency-information", "return");
+    String meeting = grace.schedulesMeeting(aCase, "recommendation", TODAY.plusDays(1), "10:00");
+    StoryUser susan = openBrowser(ServiceWithMail.PARTNERSHIP);
     VEvent invited = isInvited(susan, meeting);
     sendsApologies(susan);
     packed(grace, meeting);
     readsThePack(susan);
     moved(grace, meeting);
     comesAfterAll(susan, meeting, invited);
-    Before.decides(grace, meeting, "cle");
-    saysThatHerVoteIsRight(susan, Before.reference(aCase));
+    StorySetup.decides(grace, meeting, "cle");
+    saysThatHerVoteIsRight(susan, StorySetup.reference(aCase));
   }
 
-  private VEvent isInvited(Colleague susan, String meeting) throws Exception {
-    Letter invitation = mailTo("susan-bright", "Invitation: ", path(meeting));
+  private VEvent isInvited(StoryUser susan, String meeting) throws Exception {
+    ReceivedEmail invitation = mailTo("susan-bright", "Invitation: ", path(meeting));
     VEvent event = invitation.calendar().orElseThrow().getEvents().get(0);
     assertEquals(
         Date.from(
@@ -51,30 +51,30 @@ class PanelMemberIT extends Story {
     susan.opens(invitation.link("/meetings/"));
     susan.presses("Susan Bright");
     susan.reads("Local Case Review Panel");
-    assertEquals(meeting, susan.address());
+    assertEquals(meeting, susan.url());
     return event;
   }
 
-  private static void sendsApologies(Colleague susan) {
+  private static void sendsApologies(StoryUser susan) {
     susan.answers("comes", "no");
     susan.presses("Save the answer");
     susan.reads("It has been recorded who comes");
   }
 
-  private static void packed(Visitor grace, String meeting) {
+  private static void packed(BrowserUser grace, String meeting) {
     grace.page().navigate(meeting + "/packs");
     grace.press("Make the pack");
-    grace.says("pack");
+    grace.assertShows("pack");
   }
 
-  private void readsThePack(Colleague susan) throws IOException {
+  private void readsThePack(StoryUser susan) throws IOException {
     job("Read the papers");
     susan.follows("Pack for this meeting");
     susan.follows("The pack");
     susan.waitsFor("Contents");
     susan.reads("What does your agency know?", "Invented words.");
     job("");
-    susan.unfolds("Your own note");
+    susan.expands("Your own note");
     susan.page().locator("textarea[name='note']:visible").first().fill("Ask who was on call.");
     susan.presses("Keep the note");
     susan.reads("Your note has been kept");
@@ -83,12 +83,12 @@ class PanelMemberIT extends Story {
     }
     susan.waitsFor("Download as a PDF");
     String pages = susan.page().locator("a:has-text('Download as a PDF')").innerText();
-    try (PDDocument pack = Loader.loadPDF(susan.takes("Download as a PDF"))) {
+    try (PDDocument pack = Loader.loadPDF(susan.downloads("Download as a PDF"))) {
       assertTrue(pages.contains(", " + pack.getNumberOfPages() + " page"), pages);
     }
   }
 
-  private static void moved(Visitor grace, String meeting) {
+  private static void moved(BrowserUser grace, String meeting) {
     grace.page().navigate(meeting + "/move");
     grace.date("starts", TODAY);
     grace.answer("starts-time", "0:01");
@@ -96,11 +96,11 @@ class PanelMemberIT extends Story {
     if (grace.page().locator("#proposed").count() > 0) { // today may not be a working day
       grace.press("Move the meeting");
     }
-    grace.says("It has been recorded");
+    grace.assertShows("It has been recorded");
   }
 
-  private void comesAfterAll(Colleague susan, String meeting, VEvent invited) throws Exception {
-    Letter changed = mailTo("susan-bright", "Moved: ", path(meeting));
+  private void comesAfterAll(StoryUser susan, String meeting, VEvent invited) throws Exception {
+    ReceivedEmail changed = mailTo("susan-bright", "Moved: ", path(meeting));
     VEvent event = changed.calendar().orElseThrow().getEvents().get(0);
     assertEquals(invited.getUid().getValue(), event.getUid().getValue());
     assertTrue(event.getSequence().getValue() > invited.getSequence().getValue());
@@ -110,7 +110,7 @@ class PanelMemberIT extends Story {
     susan.reads("It has been recorded who comes");
   }
 
-  private static void saysThatHerVoteIsRight(Colleague susan, String reference) {
+  private static void saysThatHerVoteIsRight(StoryUser susan, String reference) {
     susan.goesTo("Work");
     susan.reads("Is the record of these meetings right?");
     susan.follows("Meeting on case " + reference);

@@ -2,22 +2,22 @@ package org.candour.deploy.stories;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.candour.deploy.browser.Visitor;
+import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 
 @Tag("long")
 @DisplayName("A scrutineer looks across partnerships, challenges, and agrees")
-class ScrutineerIT extends Story {
+class ScrutineerIT extends AbstractUserStory {
 
   @Override
   void story() throws Exception {
-    Visitor grace = signsIn("Grace Adeyemi").beside();
-    String aCase = Before.rapidReview(grace, "Child Rowan");
-    Visitor tom = signsIn("Tom Ferris").beside();
+    BrowserUser grace = signsIn("Grace Adeyemi").untracked();
+    String aCase = StorySetup.rapidReview(grace, "Child Rowan");
+    BrowserUser tom = signsIn("Tom Ferris").untracked();
     String half = beginsToAnswer(tom, aCase);
-    Before.decided(grace, aCase, "cle");
-    Colleague imran = signsIn("Imran Qureshi");
+    StorySetup.decided(grace, aCase, "cle");
+    StoryUser imran = signsIn("Imran Qureshi");
     comparesPartnerships(imran);
     seesWhatWasDecided(imran, aCase);
     doesNotSeeWhatIsNotForHim(imran, aCase, half);
@@ -27,15 +27,15 @@ class ScrutineerIT extends Story {
   }
 
   /** Starts a draft return, which only the agency can see. */
-  private static String beginsToAnswer(Visitor tom, String aCase) {
+  private static String beginsToAnswer(BrowserUser tom, String aCase) {
     tom.choose(aCase, "agency-information", "return");
     tom.answer("answer-what-is-known", "Not yet for others.");
     tom.press("Save for later");
-    tom.says("It has been saved");
+    tom.assertShows("It has been saved");
     return tom.page().url().replaceAll("\\?.*", "");
   }
 
-  private void comparesPartnerships(Colleague imran) {
+  private void comparesPartnerships(StoryUser imran) {
     imran.reads("Choose a partnership", "MK Together", "Kent");
     imran.readsNothingOf("Dudley");
     job("Compare partnerships");
@@ -47,22 +47,22 @@ class ScrutineerIT extends Story {
     imran.reads("All reviews");
   }
 
-  private static void seesWhatWasDecided(Colleague imran, String aCase) {
-    imran.followsTo("/cases/" + Before.reference(aCase));
+  private static void seesWhatWasDecided(StoryUser imran, String aCase) {
+    imran.followsTo("/cases/" + StorySetup.reference(aCase));
     imran.followsTo("/history");
     imran.reads("Collaborative Learning Exercise");
   }
 
-  private static void doesNotSeeWhatIsNotForHim(Colleague imran, String aCase, String half) {
+  private static void doesNotSeeWhatIsNotForHim(StoryUser imran, String aCase, String half) {
     imran.readsNothingOf("Not yet for others.");
-    imran.beside().findsNothing(half);
-    imran.beside().findsNothing(half.replaceFirst("/p/.*", "/p/dudley/work"));
+    imran.untracked().assertNotFound(half);
+    imran.untracked().assertNotFound(half.replaceFirst("/p/.*", "/p/dudley/work"));
     imran.opens(aCase + "/reviews/review-1/agencies");
     imran.reads("Thames Valley Police");
     assertEquals(0, imran.page().locator("main button").count(), "he asks nobody");
   }
 
-  private static void challenges(Colleague imran) {
+  private static void challenges(StoryUser imran) {
     imran.follows("Back to the case");
     imran.followsTo("/scrutiny");
     imran.answers("note", "challenge");
@@ -71,14 +71,14 @@ class ScrutineerIT extends Story {
     imran.reads("The partnership has not answered it yet.");
   }
 
-  private static void isAnswered(Visitor grace, String aCase) {
+  private static void isAnswered(BrowserUser grace, String aCase) {
     grace.page().navigate(aCase + "/scrutiny");
     grace.page().locator("textarea").first().fill("The family owns their home.");
     grace.press("Record the answer");
-    grace.says("The family owns their home.");
+    grace.assertShows("The family owns their home.");
   }
 
-  private static void agrees(Colleague imran, String aCase) {
+  private static void agrees(StoryUser imran, String aCase) {
     imran.opens(aCase);
     imran.reads("What you need to do");
     imran.followsTo("/steps/scrutineer/endorse");

@@ -12,21 +12,21 @@ import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.deploy.api.Client;
-import org.candour.deploy.api.Schemas;
+import org.candour.deploy.api.ServedOpenApiSchemas;
+import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.DatabaseClient;
-import org.candour.deploy.launch.FrontDoor;
-import org.candour.deploy.launch.OfTheProcess;
+import org.candour.deploy.launch.DemoSignInClient;
+import org.candour.deploy.launch.ProcessScopedResource;
 import org.candour.deploy.launch.RunningService;
 
 /** The service with a test mail server, and an email address for every user of one partnership. */
 final class ServiceWithMail implements AutoCloseable {
   static final String PARTNERSHIP = "mk-together";
 
-  private static final OfTheProcess<ServiceWithMail> WITH_SCRIPTS =
-      new OfTheProcess<>(ServiceWithMail::start);
-  private static final OfTheProcess<ServiceWithMail> WITHOUT =
-      new OfTheProcess<>(ServiceWithMail::start);
+  private static final ProcessScopedResource<ServiceWithMail> WITH_SCRIPTS =
+      new ProcessScopedResource<>(ServiceWithMail::start);
+  private static final ProcessScopedResource<ServiceWithMail> WITHOUT =
+      new ProcessScopedResource<>(ServiceWithMail::start);
   private static final String HERE = "127.0.0.1";
   private static final long PATIENCE = 60_000;
 
@@ -51,27 +51,29 @@ final class ServiceWithMail implements AutoCloseable {
     mails.start();
     RunningService service = RunningService.withMail("stories-home", mails.getSmtp().getPort());
     ServiceWithMail with = new ServiceWithMail(mails, service);
-    with.givesEverybodyAnAddress();
+    with.assignEmailAddresses();
     return with;
   }
 
   /** Sets the addresses through the REST API, as the business unit. */
-  private void givesEverybodyAnAddress() {
+  private void assignEmailAddresses() {
     String people = "/partnerships/" + PARTNERSHIP + "/people";
-    Client unit = new Client(address().resolve("/api"), token(), new Schemas("components: {}"));
-    for (JsonNode one : unit.get(people).must(200).body().path("people")) {
-      if (!one.has("address")) {
-        String person = one.path("person").asText();
+    TestApiClient unit =
+        new TestApiClient(
+            address().resolve("/api"), token(), new ServedOpenApiSchemas("components: {}"));
+    for (JsonNode otherPerson : unit.get(people).expectStatus(200).body().path("people")) {
+      if (!otherPerson.has("address")) {
+        String person = otherPerson.path("person").asText();
         unit.post(
                 people + "/entries",
                 "{'do': 'name-person', 'person': '"
                     + person
                     + "', 'name': '"
-                    + one.path("name").asText()
+                    + otherPerson.path("name").asText()
                     + "', 'address': '"
                     + address(person)
                     + "'}")
-            .must(200);
+            .expectStatus(200);
       }
     }
   }
@@ -79,8 +81,8 @@ final class ServiceWithMail implements AutoCloseable {
   private Optional<String> token() {
     try {
       return Optional.of(
-          FrontDoor.of(HttpClient.newHttpClient(), address())
-              .token(new FrontDoor.Person(PARTNERSHIP, "grace-adeyemi")));
+          DemoSignInClient.of(HttpClient.newHttpClient(), address())
+              .token(new DemoSignInClient.Person(PARTNERSHIP, "grace-adeyemi")));
     } catch (IOException e) {
       throw new IllegalStateException(e);
     } catch (InterruptedException e) {
@@ -95,14 +97,14 @@ final class ServiceWithMail implements AutoCloseable {
 
   /** Returns the base URL of the service. */
   URI address() {
-    return service.address();
+    return service.baseUrl();
   }
 
   /** Waits for and returns the newest email to this person that contains all these words. */
-  Letter to(String person, String... words) throws MessagingException, IOException {
-    goesAtOnce();
+  ReceivedEmail to(String person, String... words) throws MessagingException, IOException {
+    flushOutbox();
     long end = System.currentTimeMillis() + PATIENCE;
-    Optional<Letter> found = find(person, words);
+    Optional<ReceivedEmail> found = find(person, words);
     while (found.isEmpty()) {
       if (System.currentTimeMillis() > end) {
         throw new AssertionError("no mail to " + person + " with " + List.of(words));
@@ -113,29 +115,31 @@ final class ServiceWithMail implements AutoCloseable {
     return found.get();
   }
 
-  private Optional<Letter> find(String person, String... words)
+  private Optional<ReceivedEmail> find(String person, String... words)
       throws MessagingException, IOException {
-    List<Letter> found = new ArrayList<>();
+    List<ReceivedEmail> found = new ArrayList<>();
     for (MimeMessage mail : mails.getReceivedMessages()) {
       if (GreenMailUtil.getAddressList(mail.getAllRecipients()).contains(address(person))) {
-        found.add(Letter.of(mail));
+        found.add(ReceivedEmail.of(mail));
       }
     }
-    return found.stream().filter(its -> its.has(words)).reduce((earlier, later) -> later);
+    return found.stream()
+        .filter(receivedEmail -> receivedEmail.has(words))
+        .reduce((earlier, later) -> later);
   }
 
   /**
    * Sends queued emails immediately. They normally wait a few minutes, so that related messages are
    * batched.
    */
-  private void goesAtOnce() {
-    String said =
+  private void flushOutbox() {
+    String result =
         new DatabaseClient(service.home())
-            .says(
+            .query(
                 "update candour.outbox set put_at = put_at - interval 15 minute,"
                     + " next_at = next_at - interval 15 minute where state = 'waiting'");
-    if (!said.isEmpty()) {
-      throw new IllegalStateException(said);
+    if (!result.isEmpty()) {
+      throw new IllegalStateException(result);
     }
   }
 

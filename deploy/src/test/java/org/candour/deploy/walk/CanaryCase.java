@@ -35,7 +35,7 @@ final class CanaryCase {
   private final DemoUsers users;
   private final String partnership;
   private final Disclosures disclosures = new Disclosures();
-  private final Findings sender = new Findings();
+  private final CrawlFindings sender = new CrawlFindings();
   private final Map<Role, String> people = new EnumMap<>(Role.class);
   private final Map<String, List<String>> ids = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
@@ -112,7 +112,7 @@ final class CanaryCase {
   }
 
   static LocalDate day(int fromToday) {
-    return LocalDate.now(Belongings.LONDON).plusDays(fromToday);
+    return LocalDate.now(TenantTestData.LONDON).plusDays(fromToday);
   }
 
   /** Adds a value for a URL parameter, under the name that {@link CanaryRoutes} uses. */
@@ -213,13 +213,14 @@ final class CanaryCase {
 
   /** Uploads a PDF with one canary word in its name and another in its text. */
   JsonNode attach(Role role, String url, String query, Canary canary) {
-    String path = url + "/files?" + query + "&name=" + Asked.encoded(text(canary) + ".pdf");
+    String path = url + "/files?" + query + "&name=" + CrawlEndpoint.encoded(text(canary) + ".pdf");
     String pdf = OnePagePdf.saying(disclosures.wordInFile(canary));
-    return json(role, new Ask("upload", "POST", path, "application/octet-stream", pdf, Map.of()));
+    return json(
+        role, new CrawlRequest("upload", "POST", path, "application/octet-stream", pdf, Map.of()));
   }
 
   JsonNode get(Role role, String url) {
-    return json(role, new Ask("GET " + url, "GET", url, "", "", Map.of()));
+    return json(role, new CrawlRequest("GET " + url, "GET", url, "", "", Map.of()));
   }
 
   JsonNode post(Role role, String url, String template, Object... values) {
@@ -227,26 +228,26 @@ final class CanaryCase {
     body = CANARY.matcher(body).replaceAll(name -> text(Canary.valueOf(name.group(1))));
     body = ROLE.matcher(body).replaceAll(name -> people.get(Role.valueOf(name.group(1))));
     String what = "response to POST " + url;
-    Ask request = new Ask(what, "POST", url, "application/json", body, Map.of());
-    Answer response = send(role, request);
+    CrawlRequest request = new CrawlRequest(what, "POST", url, "application/json", body, Map.of());
+    CrawlResponse response = send(role, request);
     if (response.status() != PRECONDITION_REQUIRED) {
       return parse(request, response);
     }
     String resource = url.replaceFirst("(/access|/minutes)?/entries$", "");
     Map<String, String> current = Map.of("If-Match", get(role, resource).path("tag").toString());
-    return json(role, new Ask(what, "POST", url, "application/json", body, current));
+    return json(role, new CrawlRequest(what, "POST", url, "application/json", body, current));
   }
 
   private static Object[] singleToDouble(Object... values) {
     return List.of(values).stream().map(value -> value.toString().replace('\'', '"')).toArray();
   }
 
-  JsonNode json(Role role, Ask request) {
+  JsonNode json(Role role, CrawlRequest request) {
     return parse(request, send(role, request));
   }
 
-  private static JsonNode parse(Ask request, Answer response) {
-    if (!response.good()) {
+  private static JsonNode parse(CrawlRequest request, CrawlResponse response) {
+    if (!response.isSuccessful()) {
       throw new IllegalStateException(request + "\n" + response);
     }
     try {
@@ -257,21 +258,21 @@ final class CanaryCase {
   }
 
   /** Sends a request in a role, and notes the canaries in the response. */
-  Answer send(Role role, Ask request) {
-    Answer response = sender.send(user(role), request, Set.of());
+  CrawlResponse send(Role role, CrawlRequest request) {
+    CrawlResponse response = sender.send(user(role), request, Set.of());
     disclosures.record(role, request, response);
     return response;
   }
 
-  Somebody user(Role role) {
+  CrawlUser user(Role role) {
     String person = people.get(role);
     if (sandboxOf.isEmpty()) {
       return users.signedIn(person);
     }
-    Somebody founder = users.signedIn(CanaryScenarios.FOUNDER_ID);
+    CrawlUser founder = users.signedIn(CanaryScenarios.FOUNDER_ID);
     if (!playing.equals(person)) {
       String part = "/api/partnerships/" + sandboxOf.get() + "/sandbox/part";
-      Belongings.post(founder, part, "{'plays': '" + person + "'}");
+      TenantTestData.post(founder, part, "{'plays': '" + person + "'}");
       playing = person;
     }
     return founder;

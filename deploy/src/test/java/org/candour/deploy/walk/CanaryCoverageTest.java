@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.casework.command.Command;
 import org.candour.criteria.Value;
-import org.candour.journal.Happening;
+import org.candour.journal.JournalEvent;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -134,7 +134,7 @@ class CanaryCoverageTest {
   @Test
   void every_kind_that_can_hold_text_has_a_canary_or_a_reason() {
     List<String> holdingText =
-        Stream.of(Happening.class, Command.class)
+        Stream.of(JournalEvent.class, Command.class)
             .flatMap(CanaryCoverageTest::kindsOf)
             .distinct()
             .filter(CanaryCoverageTest::holdsText)

@@ -25,7 +25,7 @@ final class CanaryCrawl {
   }
 
   /** Crawls, and returns every difference from the table. */
-  List<String> run(Function<Role, List<Asked>> routes) {
+  List<String> run(Function<Role, List<CrawlEndpoint>> routes) {
     for (Role role : subject.roles()) {
       subject.ids("pack").forEach(pack -> requestPdf(role, pack));
       routes.apply(role).forEach(route -> read(role, route));
@@ -36,10 +36,10 @@ final class CanaryCrawl {
     return problems;
   }
 
-  private void read(Role role, Asked route) {
+  private void read(Role role, CrawlEndpoint route) {
     for (String url : urls.urls(route)) {
-      Answer response = subject.send(role, get(route.what(), url));
-      if (response.good()) {
+      CrawlResponse response = subject.send(role, get(route.what(), url));
+      if (response.isSuccessful()) {
         answered.add(route.what());
       } else if (response.status() >= 500 || response.status() == 429) {
         problems.add("ERROR: " + role + " gets " + response.status() + " from " + url);
@@ -49,10 +49,11 @@ final class CanaryCrawl {
 
   /** Each reader of a pack gets a PDF of the parts that they may read, built on request. */
   private void requestPdf(Role role, String pack) {
-    Ask request = new Ask("request for a PDF", "POST", pack + "/pdf", "", "", Map.of());
-    if (subject.send(role, request).good()) {
-      Ask download = get("PDF of a pack", pack + "/pdf");
-      Polling.until(role + " has " + pack, () -> subject.send(role, download).good());
+    CrawlRequest request =
+        new CrawlRequest("request for a PDF", "POST", pack + "/pdf", "", "", Map.of());
+    if (subject.send(role, request).isSuccessful()) {
+      CrawlRequest download = get("PDF of a pack", pack + "/pdf");
+      Polling.until(role + " has " + pack, () -> subject.send(role, download).isSuccessful());
     }
   }
 
@@ -63,13 +64,15 @@ final class CanaryCrawl {
   private void search(Role role) {
     Disclosures words = subject.disclosures();
     String forbidden = words.forbiddenWord(role);
-    for (Function<String, Ask> search : searches(role)) {
+    for (Function<String, CrawlRequest> search : searches(role)) {
       String absent = words.absentWord();
-      Answer nothing = subject.send(role, search.apply(absent)).saying("WORD", absent).timeless();
-      Ask request = search.apply(forbidden);
-      Answer found = subject.send(role, request).saying("WORD", forbidden).timeless();
+      CrawlResponse nothing =
+          subject.send(role, search.apply(absent)).substituting("WORD", absent).normalised();
+      CrawlRequest request = search.apply(forbidden);
+      CrawlResponse found =
+          subject.send(role, request).substituting("WORD", forbidden).normalised();
       if (!found.equals(nothing)) {
-        problems.add("LEAK: " + role + " finds by " + request.what() + found.against(nothing));
+        problems.add("LEAK: " + role + " finds by " + request.operation() + found.diff(nothing));
       }
     }
     for (Canary canary : List.of(Canary.SUBJECT_NAME, Canary.RETURN_CORRECTION)) {
@@ -89,9 +92,9 @@ final class CanaryCrawl {
             + record
             + "\", \"include\": \"whole\"}]";
     String page = "/p/" + subject.id("partnership") + "/subject-access";
-    String fields = "&names=zqcanary&" + Asked.encoded("include:" + record) + "=whole";
-    Somebody user = subject.user(role);
-    for (Ask request :
+    String fields = "&names=zqcanary&" + CrawlEndpoint.encoded("include:" + record) + "=whole";
+    CrawlUser user = subject.user(role);
+    for (CrawlRequest request :
         List.of(
             post("previewBundle", "/subject-access/preview", selection + "}"),
             post("getBundle", "/subject-access/bundle", selection + "}"),
@@ -101,16 +104,16 @@ final class CanaryCrawl {
                 selection + ", \"redact\": [\"Sam Reed\"]}"),
             user.form(page, fields + "&step=choose"),
             user.form(page + "/bundle", fields + "&copy=full"))) {
-      Answer response = subject.send(role, request);
-      if (response.good() != (role == Role.UNIT)) {
+      CrawlResponse response = subject.send(role, request);
+      if (response.isSuccessful() != (role == Role.UNIT)) {
         problems.add("ERROR: " + role + " gets " + response.status() + " from " + request.path());
       }
     }
   }
 
   private void mustFind(Role role, Canary canary) {
-    Answer found = subject.send(role, find(subject.disclosures().word(canary)));
-    if (!found.tells(subject.id("reference"))) {
+    CrawlResponse found = subject.send(role, find(subject.disclosures().word(canary)));
+    if (!found.contains(subject.id("reference"))) {
       problems.add("HIDDEN: " + role + " does not find " + canary + " by searching");
     }
   }
@@ -118,17 +121,18 @@ final class CanaryCrawl {
   private void mustNotFindSubject(Role role) {
     String name = subject.disclosures().word(Canary.SUBJECT_NAME);
     String facts = "{\"facts\": {\"child-name\": \"" + name + "\"}}";
-    for (Ask request : List.of(find(name), post("findReferredBefore", "/referred-before", facts))) {
-      if (subject.send(role, request).tells(subject.id("reference"))) {
+    for (CrawlRequest request :
+        List.of(find(name), post("findReferredBefore", "/referred-before", facts))) {
+      if (subject.send(role, request).contains(subject.id("reference"))) {
         problems.add(
-            "LEAK: " + role + " finds the case by its subject's name in " + request.what());
+            "LEAK: " + role + " finds the case by its subject's name in " + request.operation());
       }
     }
   }
 
-  private List<Function<String, Ask>> searches(Role role) {
+  private List<Function<String, CrawlRequest>> searches(Role role) {
     String pages = "/p/" + subject.id("partnership");
-    Somebody user = subject.user(role);
+    CrawlUser user = subject.user(role);
     return List.of(
         this::find,
         word -> user.form(pages + "/cases", "&text=" + word),
@@ -138,15 +142,15 @@ final class CanaryCrawl {
         word -> get("listActions", subject.api() + "/actions?which=all&text=" + word));
   }
 
-  private Ask find(String word) {
+  private CrawlRequest find(String word) {
     return post("findCases", "/find", "{\"text\": \"" + word + "\"}");
   }
 
-  private Ask post(String what, String path, String json) {
-    return new Ask(what, "POST", subject.api() + path, "application/json", json, Map.of());
+  private CrawlRequest post(String what, String path, String json) {
+    return new CrawlRequest(what, "POST", subject.api() + path, "application/json", json, Map.of());
   }
 
-  private static Ask get(String what, String url) {
-    return new Ask(what, "GET", url, "", "", Map.of());
+  private static CrawlRequest get(String what, String url) {
+    return new CrawlRequest(what, "GET", url, "", "", Map.of());
   }
 }

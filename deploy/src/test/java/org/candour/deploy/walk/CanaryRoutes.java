@@ -65,16 +65,16 @@ final class CanaryRoutes {
     this.subject = subject;
   }
 
-  static boolean isMainChannel(Asked route) {
+  static boolean isMainChannel(CrawlEndpoint route) {
     return MAIN_CHANNELS.contains(route.what());
   }
 
-  static boolean isCaseIndependent(Asked route) {
+  static boolean isCaseIndependent(CrawlEndpoint route) {
     return CASE_INDEPENDENT.matcher(route.template()).matches();
   }
 
   /** Every combination of the values of its parameters; none if the case lacks one of them. */
-  List<String> urls(Asked route) {
+  List<String> urls(CrawlEndpoint route) {
     String path = route.template();
     String template =
         QUERIES.entrySet().stream()
@@ -86,7 +86,8 @@ final class CanaryRoutes {
     for (String name : PARAMETER.matcher(template).results().map(p -> p.group(1)).toList()) {
       List<String> filled = new ArrayList<>();
       for (String value : values(path, name)) {
-        urls.forEach(url -> filled.add(url.replace("{" + name + "}", Asked.encoded(value))));
+        urls.forEach(
+            url -> filled.add(url.replace("{" + name + "}", CrawlEndpoint.encoded(value))));
       }
       urls = filled;
     }

@@ -386,7 +386,7 @@ final class CanaryScenarios {
 
   private String openPartnership() {
     JsonNode opened =
-        Belongings.post(
+        TenantTestData.post(
             users.signedIn(OPERATOR_ID),
             "/api/operator/partnerships",
             "{'name': 'Canary "
@@ -394,19 +394,19 @@ final class CanaryScenarios {
                 + "', 'region': 'england-and-wales', 'template': 'children', 'person': 'Jo Hartley',"
                 + " 'agency': 'council', 'post': 'business-manager'}");
     String join = "{'link': '" + opened.path("link").asText() + "'}";
-    return Belongings.post(users.signedIn(FOUNDER_ID), "/api/join", join)
+    return TenantTestData.post(users.signedIn(FOUNDER_ID), "/api/join", join)
         .path("partnership")
         .asText();
   }
 
   private String openSandbox(String partnership) {
-    Somebody founder = users.signedIn(FOUNDER_ID);
+    CrawlUser founder = users.signedIn(FOUNDER_ID);
     String api = "/api/partnerships/" + partnership;
-    JsonNode begun = Belongings.post(founder, api + "/drafts", "{}");
+    JsonNode begun = TenantTestData.post(founder, api + "/drafts", "{}");
     String draft = begun.at("/draft/draft").asText();
-    Belongings.write(
+    TenantTestData.write(
         founder, api + "/drafts/" + draft + "/text", withMoreRules(begun.path("text").asText()), 1);
-    return Belongings.post(founder, api + "/sandbox", "{'draft': '" + draft + "'}")
+    return TenantTestData.post(founder, api + "/sandbox", "{'draft': '" + draft + "'}")
         .path("sandbox")
         .asText();
   }

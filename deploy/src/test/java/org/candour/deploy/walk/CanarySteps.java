@@ -222,7 +222,7 @@ final class CanarySteps {
                 seat));
     JsonNode meeting = subject.onMeeting(UNIT, "{'do': 'take-chair', 'person': '@DECIDER'}");
     subject.remember(
-        "arrival", Belongings.last(meeting.path("history"), "arrived").path("place").asText());
+        "arrival", TenantTestData.last(meeting.path("history"), "arrived").path("place").asText());
   }
 
   /** The meeting decides, with these members voting in favour. */
@@ -367,7 +367,7 @@ final class CanarySteps {
     subject.remember("people entry", appointment.path("place").asText());
     subject.remember(
         "people entry",
-        Belongings.last(journal.path("entries"), "person-named").path("place").asText());
+        TenantTestData.last(journal.path("entries"), "person-named").path("place").asText());
     subject.post(
         UNIT,
         subject.api() + "/people/entries",

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.deploy.launch.DatabaseClient;
-import org.candour.deploy.launch.FrontDoor;
+import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,7 +55,7 @@ class ConfidentialityIT {
   private GreenMail mailServer;
   private RunningService service;
   private CanaryScenarios scenarios;
-  private List<Asked> routes;
+  private List<CrawlEndpoint> routes;
 
   @BeforeAll
   void start_the_service_with_a_mail_server() throws Exception {
@@ -63,12 +63,14 @@ class ConfidentialityIT {
     mailServer.start();
     service = RunningService.withMail("canary-home", mailServer.getSmtp().getPort());
     HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    FrontDoor door = FrontDoor.of(http, service.address());
+    DemoSignInClient door = DemoSignInClient.of(http, service.baseUrl());
     scenarios = new CanaryScenarios(new DemoUsers(door));
-    Ask specification = new Ask("", "GET", "/api/openapi", "", "", Map.of());
-    String openApi = Somebody.notSignedIn(door, new Browser()).send(specification).body();
+    CrawlRequest specification = new CrawlRequest("", "GET", "/api/openapi", "", "", Map.of());
+    String openApi = CrawlUser.notSignedIn(door, new SharedCookieJar()).send(specification).body();
     routes =
-        Stream.concat(Description.of(openApi).operations().stream(), Routes.ofPages().stream())
+        Stream.concat(
+                OpenApiEndpointReader.of(openApi).operations().stream(),
+                PageRouteScanner.ofPages().stream())
             .toList();
   }
 
@@ -132,9 +134,9 @@ class ConfidentialityIT {
     cases.add(subject);
 
     Set<Role> thorough = EXHAUSTIVE ? subject.roles() : Set.of(everywhere);
-    List<Asked> main = readRoutes().filter(CanaryRoutes::isMainChannel).toList();
+    List<CrawlEndpoint> main = readRoutes().filter(CanaryRoutes::isMainChannel).toList();
     boolean readsPolicy = !subject.ids("draft").isEmpty();
-    List<Asked> read =
+    List<CrawlEndpoint> read =
         readRoutes()
             .filter(route -> readsPolicy || !CanaryRoutes.isCaseIndependent(route))
             .toList();
@@ -150,7 +152,7 @@ class ConfidentialityIT {
     assertThat(String.join("\n", differences)).isEmpty();
   }
 
-  private Stream<Asked> readRoutes() {
+  private Stream<CrawlEndpoint> readRoutes() {
     return routes.stream().filter(route -> route.method().equals("GET"));
   }
 
@@ -172,7 +174,9 @@ class ConfidentialityIT {
   @Order(LAST)
   void every_route_about_cases_answers_at_least_one_role() {
     Stream<String> aboutCases =
-        readRoutes().filter(route -> !CanaryRoutes.isCaseIndependent(route)).map(Asked::what);
+        readRoutes()
+            .filter(route -> !CanaryRoutes.isCaseIndependent(route))
+            .map(CrawlEndpoint::what);
     assertThat(aboutCases.filter(route -> !answered.contains(route))).isEmpty();
   }
 
@@ -203,10 +207,10 @@ class ConfidentialityIT {
     String skipTheBatchingDelay =
         "update candour.outbox set put_at = put_at - interval 15 minute,"
             + " next_at = next_at - interval 15 minute where state = 'waiting'";
-    assertThat(database.says(skipTheBatchingDelay)).isEmpty();
+    assertThat(database.query(skipTheBatchingDelay)).isEmpty();
     String due =
         "select count(*) from candour.outbox where state = 'waiting' and next_at < utc_timestamp()";
-    Polling.until("the emails are sent", () -> database.says(due).equals("0"));
+    Polling.until("the emails are sent", () -> database.query(due).equals("0"));
     StringBuilder emails = new StringBuilder();
     for (MimeMessage email : mailServer.getReceivedMessages()) {
       emails.append(email.getSubject()).append('\n').append(textOf(email));

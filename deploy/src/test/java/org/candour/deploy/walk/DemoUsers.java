@@ -6,20 +6,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.candour.deploy.launch.FrontDoor;
+import org.candour.deploy.launch.DemoSignInClient;
 
 /** The demo's accounts, each signed in once. Only these can sign in without a provider. */
 final class DemoUsers {
-  private final FrontDoor door;
-  private final Map<String, Somebody> signedIn = new HashMap<>();
+  private final DemoSignInClient door;
+  private final Map<String, CrawlUser> signedIn = new HashMap<>();
 
-  DemoUsers(FrontDoor door) {
+  DemoUsers(DemoSignInClient door) {
     this.door = door;
   }
 
-  Somebody signedIn(String person) {
+  CrawlUser signedIn(String person) {
     return signedIn.computeIfAbsent(
-        person, id -> Somebody.signedIn(door, new Browser(), id, new FrontDoor.Person("", id)));
+        person,
+        id ->
+            CrawlUser.signedIn(
+                door, new SharedCookieJar(), id, new DemoSignInClient.Person("", id)));
   }
 
   /**
@@ -27,12 +30,12 @@ final class DemoUsers {
    * so that no account reaches a rate limit.
    */
   String strangerTo(String partnership, Set<String> taken) {
-    List<FrontDoor.Person> people = new ArrayList<>(door.people());
+    List<DemoSignInClient.Person> people = new ArrayList<>(door.people());
     Collections.rotate(people, partnership.hashCode());
     return people.stream()
-        .map(FrontDoor.Person::id)
+        .map(DemoSignInClient.Person::id)
         .filter(id -> !taken.contains(id) && !isOfTheService(id))
-        .filter(id -> !people.contains(new FrontDoor.Person(partnership, id)))
+        .filter(id -> !people.contains(new DemoSignInClient.Person(partnership, id)))
         .findFirst()
         .orElseThrow();
   }

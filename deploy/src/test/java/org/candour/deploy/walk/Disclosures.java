@@ -117,14 +117,14 @@ final class Disclosures {
   }
 
   /** Notes every word that a response has and its request did not. */
-  void record(Role role, Ask request, Answer response) {
+  void record(Role role, CrawlRequest request, CrawlResponse response) {
     List<Marker> sent = markersIn(request.toString());
     for (Marker marker : markersIn(response.head() + response.body())) {
       if (!sent.contains(marker)) {
         received
             .computeIfAbsent(role, any -> new LinkedHashMap<>())
             .computeIfAbsent(marker, any -> new TreeSet<>())
-            .add(request.what());
+            .add(request.operation());
       }
     }
   }

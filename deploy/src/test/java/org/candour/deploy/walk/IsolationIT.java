@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.deploy.launch.FrontDoor;
+import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
-import org.candour.deploy.walk.Filling.Tenant;
+import org.candour.deploy.walk.OwnTenantCrawl.Tenant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -60,28 +60,28 @@ class IsolationIT {
   private static final boolean WHOLE = DEPTH == Depth.WHOLE;
 
   private RunningService service;
-  private FrontDoor door;
-  private Belongings miltonKeynes;
-  private Belongings dudley;
-  private List<Asked> inMiltonKeynes;
-  private List<Asked> inDudley;
+  private DemoSignInClient door;
+  private TenantTestData miltonKeynes;
+  private TenantTestData dudley;
+  private List<CrawlEndpoint> inMiltonKeynes;
+  private List<CrawlEndpoint> inDudley;
   private Set<String> logged;
   private final Map<String, String> keys = new HashMap<>();
   private final Map<String, String> foundNowhere = new TreeMap<>();
-  final Findings filling = new Findings();
-  private final Map<String, Findings> walked = new HashMap<>();
+  final CrawlFindings filling = new CrawlFindings();
+  private final Map<String, CrawlFindings> walked = new HashMap<>();
   private final Set<String> keptBefore = new TreeSet<>();
   private final Set<String> keptAfter = new TreeSet<>();
-  private final Browser browser = new Browser();
-  private final Map<String, Somebody> signedIn = new HashMap<>();
-  private final Map<String, Somebody> tooLate = new HashMap<>();
+  private final SharedCookieJar browser = new SharedCookieJar();
+  private final Map<String, CrawlUser> signedIn = new HashMap<>();
+  private final Map<String, CrawlUser> tooLate = new HashMap<>();
 
   /** The crawl changes policies, people and calendars, so it does not share a service. */
   @BeforeAll
   void make_something_of_everything_in_both() throws Exception {
     service = RunningService.start();
     logged = service.log().lines().collect(Collectors.toCollection(HashSet::new));
-    lay(service.address());
+    createTestData(service.baseUrl());
   }
 
   @AfterAll
@@ -89,24 +89,24 @@ class IsolationIT {
     service.close();
   }
 
-  void lay(URI address) throws Exception {
+  void createTestData(URI address) throws Exception {
     HttpClient http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
             .build();
-    door = FrontDoor.of(http, address);
+    door = DemoSignInClient.of(http, address);
     miltonKeynes = made("mk-together");
     dudley = made("dudley");
     Tenant spareKent =
         tenant(
             made("kent"),
             union(miltonKeynes, dudley),
-            somebody("the scrutineer", "kent", "imran-qureshi"),
-            somebody("a nurse", "kent", "rachel-tan"));
-    Somebody[] inMk = {
-      somebody("the scrutineer", "mk-together", "imran-qureshi"),
-      somebody("who answers for an agency", "mk-together", "tom-ferris")
+            signIn("the scrutineer", "kent", "imran-qureshi"),
+            signIn("a nurse", "kent", "rachel-tan"));
+    CrawlUser[] inMk = {
+      signIn("the scrutineer", "mk-together", "imran-qureshi"),
+      signIn("who answers for an agency", "mk-together", "tom-ferris")
     };
     Tenant spareMk = tenant(made("mk-together"), dudley.marks(), inMk);
     inDudley = fill(tenant(dudley, miltonKeynes.marks(), operator()), spareMk, spareKent);
@@ -121,87 +121,92 @@ class IsolationIT {
     }
   }
 
-  private static Tenant tenant(Belongings records, Set<String> foreign, Somebody... others) {
+  private static Tenant tenant(TenantTestData records, Set<String> foreign, CrawlUser... others) {
     return new Tenant(
         records,
         Stream.concat(Stream.of(records.unit()), Stream.of(others)).toList(),
         minus(foreign, records.marks()));
   }
 
-  private List<Asked> fill(Tenant home, Tenant... fallbacks) {
+  private List<CrawlEndpoint> fill(Tenant home, Tenant... fallbacks) {
     String partnership = home.records().partnership();
-    Filling each = new Filling(operations(), new Ways(Routes.ofPages()), filling, keys);
-    Belongings forApi = made(partnership);
-    Belongings forPages = made(partnership);
-    List<Asked> routes = each.fill(home, forApi, forPages, List.of(fallbacks));
+    OwnTenantCrawl each =
+        new OwnTenantCrawl(
+            operations(), new PageRouteMatcher(PageRouteScanner.ofPages()), filling, keys);
+    TenantTestData forApi = made(partnership);
+    TenantTestData forPages = made(partnership);
+    List<CrawlEndpoint> routes = each.fill(home, forApi, forPages, List.of(fallbacks));
     foundNowhere.putAll(each.foundNowhere());
     return routes;
   }
 
-  private Belongings made(String partnership) {
-    Belongings.Story story = Stories.of(partnership);
-    Map<String, Somebody> asking = new LinkedHashMap<>();
+  private TenantTestData made(String partnership) {
+    TenantTestData.SetupScript story = CrawlSetupScripts.of(partnership);
+    Map<String, CrawlUser> asking = new LinkedHashMap<>();
     for (String person : story.asking()) {
-      FrontDoor.Person one = new FrontDoor.Person(partnership, person);
-      asking.put(person, Somebody.atTheInterface(door, browser, "who asks", one));
+      DemoSignInClient.Person otherPerson = new DemoSignInClient.Person(partnership, person);
+      asking.put(person, CrawlUser.apiOnly(door, browser, "who asks", otherPerson));
     }
-    Somebody late =
+    CrawlUser late =
         tooLate.computeIfAbsent(
             partnership,
-            p -> Somebody.tooLate(door, browser, new FrontDoor.Person(p, story.unit())));
-    Somebody unit = somebody("the business unit", partnership, story.unit());
-    Optional<Somebody> scrutineer =
+            otherPartnership ->
+                CrawlUser.withExpiredSession(
+                    door, browser, new DemoSignInClient.Person(otherPartnership, story.unit())));
+    CrawlUser unit = signIn("the business unit", partnership, story.unit());
+    Optional<CrawlUser> scrutineer =
         Optional.of(story.scrutineer())
             .filter(person -> !person.isEmpty())
-            .map(person -> new FrontDoor.Person(partnership, person))
-            .map(one -> Somebody.atTheInterface(door, browser, "the scrutineer", one));
-    return Belongings.made(new Involved.Cast(unit, asking, late, scrutineer), story)
-        .seenNow()
+            .map(person -> new DemoSignInClient.Person(partnership, person))
+            .map(person -> CrawlUser.apiOnly(door, browser, "the scrutineer", person));
+    return TenantTestData.create(
+            new CaseParticipantsSetup.Cast(unit, asking, late, scrutineer), story)
+        .withCurrentEtags()
         .openedBy(operator());
   }
 
   /** Returns the operator, who has no role in any partnership. */
-  private Somebody operator() {
-    return somebody("an operator of the service", "service", "robin-ellis");
+  private CrawlUser operator() {
+    return signIn("an operator of the service", "service", "robin-ellis");
   }
 
-  private List<Asked> operations() {
-    Answer description =
-        Somebody.notSignedIn(door, browser)
-            .send(new Ask("", "GET", "/api/openapi", "", "", Map.of()));
-    return Description.of(description.body()).operations();
+  private List<CrawlEndpoint> operations() {
+    CrawlResponse description =
+        CrawlUser.notSignedIn(door, browser)
+            .send(new CrawlRequest("", "GET", "/api/openapi", "", "", Map.of()));
+    return OpenApiEndpointReader.of(description.body()).operations();
   }
 
-  private static Set<String> minus(Belongings whole, Belongings without) {
+  private static Set<String> minus(TenantTestData whole, TenantTestData without) {
     return minus(whole.marks(), without.marks());
   }
 
-  private static Set<String> minus(Set<String> these, Set<String> those) {
-    Set<String> rest = new TreeSet<>(these);
-    rest.removeAll(those);
+  private static Set<String> minus(Set<String> source, Set<String> excluded) {
+    Set<String> rest = new TreeSet<>(source);
+    rest.removeAll(excluded);
     return rest;
   }
 
-  private static Set<String> union(Belongings one, Belongings other) {
-    Set<String> marks = new TreeSet<>(one.marks());
+  private static Set<String> union(TenantTestData tenantTestData, TenantTestData other) {
+    Set<String> marks = new TreeSet<>(tenantTestData.marks());
     marks.addAll(other.marks());
     return marks;
   }
 
   @Test
-  void everything_can_be_asked_for_everything_is_filled_with_ones_own() {
-    assertEquals("", filling.words());
+  void every_endpoint_can_be_called_with_the_tenants_own_data() {
+    assertEquals("", filling.report());
     assertEquals(Map.of(), foundNowhere, "is found with what is one's own");
     assertTrue(inDudley.size() > 60, () -> inDudley.size() + " are few");
   }
 
   @Test
   void nothing_is_found_and_nothing_is_disclosed() {
-    assertThat(crawl()).extracting(Findings::words).containsOnly("");
+    assertThat(crawl()).extracting(CrawlFindings::report).containsOnly("");
   }
 
   @Test
-  void no_word_comes_into_the_log_whoever_it_belongs_to() {
+  void no_marker_word_of_any_tenant_reaches_the_log() {
     crawl();
     Set<String> marks = union(miltonKeynes, dudley);
     assertEquals(
@@ -218,7 +223,7 @@ class IsolationIT {
    * own.
    */
   @Test
-  void what_somebody_wrote_too_late_is_still_kept_for_them() {
+  void a_saved_form_is_still_there_for_its_author() {
     crawl();
     assertEquals(
         Set.of(),
@@ -226,34 +231,37 @@ class IsolationIT {
     assertFalse(keptBefore.isEmpty(), "nothing was kept anywhere");
   }
 
-  private static boolean isKept(Belongings one) {
-    Answer kept = one.unit().send(new Ask("kept", "GET", "/kept", "", "", Map.of()));
-    return kept.tells(one.values().of("", "kept"));
+  private static boolean hasSavedForm(TenantTestData tenantTestData) {
+    CrawlResponse kept =
+        tenantTestData.unit().send(new CrawlRequest("kept", "GET", "/kept", "", "", Map.of()));
+    return kept.contains(tenantTestData.values().of("", "kept"));
   }
 
   @Test
-  void who_is_made_known_by_what_the_sign_in_calls_somebody_there_brings_nothing_along() {
+  void adding_a_person_by_their_subject_id_there_copies_none_of_their_data() {
     crawl(); // crawl first: the crawls search for that word, which exists here afterwards
-    String theirs = dudley.values().of("", "who");
+    String dudleySubject = dudley.values().of("", "who");
     Set<String> hidden = minus(dudley.marks(), miltonKeynes.marks());
-    hidden.removeIf(theirs::contains);
-    Findings told = new Findings();
-    Ask named = asked("{\"do\":\"name-person\",\"person\":\"" + theirs + "\",\"name\":\"A name\"}");
-    Ask page =
-        new Ask("person", "GET", "/p/mk-together/people/person?who=" + theirs, "", "", Map.of());
-    Answer here = told.send(miltonKeynes.unit(), named, hidden);
+    hidden.removeIf(dudleySubject::contains);
+    CrawlFindings told = new CrawlFindings();
+    CrawlRequest named =
+        asked("{\"do\":\"name-person\",\"person\":\"" + dudleySubject + "\",\"name\":\"A name\"}");
+    CrawlRequest page =
+        new CrawlRequest(
+            "person", "GET", "/p/mk-together/people/person?who=" + dudleySubject, "", "", Map.of());
+    CrawlResponse here = told.send(miltonKeynes.unit(), named, hidden);
     assertEquals(200, here.status(), here::toString);
-    Answer shown = told.send(miltonKeynes.unit(), page, hidden);
+    CrawlResponse shown = told.send(miltonKeynes.unit(), page, hidden);
     assertEquals(200, shown.status(), shown::toString);
-    assertEquals("", told.words());
-    JsonNode there = Belongings.get(dudley.unit(), "/api/partnerships/dudley/people");
+    assertEquals("", told.report());
+    JsonNode dudleyPeople = TenantTestData.get(dudley.unit(), "/api/partnerships/dudley/people");
     assertTrue(
-        there.findValuesAsText("name").contains(dudley.values().of("", "name")),
+        dudleyPeople.findValuesAsText("name").contains(dudley.values().of("", "name")),
         "there they go by their own name");
   }
 
-  private static Ask asked(String entry) {
-    return new Ask(
+  private static CrawlRequest asked(String entry) {
+    return new CrawlRequest(
         "recordOnPeople",
         "POST",
         "/api/partnerships/mk-together/people/entries",
@@ -263,29 +271,30 @@ class IsolationIT {
   }
 
   @Test
-  void a_key_is_no_way_to_an_answer_that_was_given_there() {
+  void an_idempotency_key_does_not_replay_a_response_from_there() {
     String key = UUID.randomUUID().toString();
-    String body = Stories.dudley().refer().replace("MARK", "words").replace('\'', '"');
-    Ask theirs =
-        new Ask(
+    String body = CrawlSetupScripts.dudley().refer().replace("MARK", "words").replace('\'', '"');
+    CrawlRequest crawlRequest =
+        new CrawlRequest(
             "refer",
             "POST",
             "/api/partnerships/dudley/cases",
             "application/json",
             body,
             Map.of("Idempotency-Key", key));
-    Answer first = dudley.unit().send(theirs);
+    CrawlResponse first = dudley.unit().send(crawlRequest);
     assertEquals(201, first.status(), first::toString);
-    Answer again = dudley.unit().send(theirs);
-    assertEquals(first.timeless(), again.timeless(), "the key does what it is for");
-    Answer refused = miltonKeynes.unit().send(theirs);
+    CrawlResponse again = dudley.unit().send(crawlRequest);
+    assertEquals(first.normalised(), again.normalised(), "the key does what it is for");
+    CrawlResponse refused = miltonKeynes.unit().send(crawlRequest);
     assertEquals(404, refused.status(), refused::toString);
-    String ours = Stories.miltonKeynes().refer().replace("MARK", "words").replace('\'', '"');
-    Answer own =
+    String ours =
+        CrawlSetupScripts.miltonKeynes().refer().replace("MARK", "words").replace('\'', '"');
+    CrawlResponse own =
         miltonKeynes
             .unit()
             .send(
-                new Ask(
+                new CrawlRequest(
                     "refer",
                     "POST",
                     "/api/partnerships/mk-together/cases",
@@ -293,18 +302,18 @@ class IsolationIT {
                     ours,
                     Map.of("Idempotency-Key", key)));
     assertEquals(201, own.status(), own::toString);
-    assertFalse(own.tells("DU-2"), own::toString);
+    assertFalse(own.contains("DU-2"), own::toString);
   }
 
   /** Crawls once for all the tests. */
-  private List<Findings> crawl() {
+  private List<CrawlFindings> crawl() {
     return DEPTH == Depth.ONCE ? List.of(fromDudley()) : List.of(fromMiltonKeynes(), fromDudley());
   }
 
-  synchronized Findings fromMiltonKeynes() {
+  synchronized CrawlFindings fromMiltonKeynes() {
     return walked.computeIfAbsent(
         "mk-together",
-        p ->
+        partnership ->
             walk(
                 miltonKeynes,
                 dudley,
@@ -312,50 +321,51 @@ class IsolationIT {
                 people(
                     List.of(
                         miltonKeynes.unit(),
-                        somebody("of an agency", "mk-together", "karen-shaw"),
-                        somebody("the scrutineer", "mk-together", "imran-qureshi"),
-                        Somebody.notSignedIn(door, browser)),
+                        signIn("of an agency", "mk-together", "karen-shaw"),
+                        signIn("the scrutineer", "mk-together", "imran-qureshi"),
+                        CrawlUser.notSignedIn(door, browser)),
                     () ->
                         List.of(
-                            somebody("a panel member", "mk-together", "susan-bright"),
-                            somebody("who holds nothing in either", "stockport", "fiona-grant"),
+                            signIn("a panel member", "mk-together", "susan-bright"),
+                            signIn("who holds nothing in either", "stockport", "fiona-grant"),
                             operator()))));
   }
 
-  synchronized Findings fromDudley() {
+  synchronized CrawlFindings fromDudley() {
     return walked.computeIfAbsent(
         "dudley",
-        p ->
+        partnership ->
             walk(
                 dudley,
                 miltonKeynes,
                 inDudley,
                 people(
-                    List.of(dudley.unit(), Somebody.notSignedIn(door, browser)),
+                    List.of(dudley.unit(), CrawlUser.notSignedIn(door, browser)),
                     () ->
                         List.of(
-                            somebody("a panel member", "dudley", "marie-lennox"),
-                            somebody("a deputy", "dudley", "neil-carver")))));
+                            signIn("a panel member", "dudley", "marie-lennox"),
+                            signIn("a deputy", "dudley", "neil-carver")))));
   }
 
-  private static List<Somebody> people(List<Somebody> some, Supplier<List<Somebody>> others) {
-    return WHOLE ? Stream.concat(some.stream(), others.get().stream()).toList() : some;
+  private static List<CrawlUser> people(
+      List<CrawlUser> crawlUsers, Supplier<List<CrawlUser>> others) {
+    return WHOLE ? Stream.concat(crawlUsers.stream(), others.get().stream()).toList() : crawlUsers;
   }
 
   /** Signs the user in twice, so that there is a second session to list and end. */
-  private Somebody somebody(String role, String partnership, String person) {
-    FrontDoor.Person one = new FrontDoor.Person(partnership, person);
+  private CrawlUser signIn(String role, String partnership, String person) {
+    DemoSignInClient.Person otherPerson = new DemoSignInClient.Person(partnership, person);
     return signedIn.computeIfAbsent(
         partnership + "/" + person,
         k ->
             Stream.of("elsewhere", role)
-                .map(where -> Somebody.signedIn(door, browser, where, one))
+                .map(where -> CrawlUser.signedIn(door, browser, where, otherPerson))
                 .reduce((first, second) -> second)
                 .orElseThrow());
   }
 
   /** Returns one of three shares that together cover all endpoints. */
-  private static List<Asked> part(List<Asked> everything, int which) {
+  private static List<CrawlEndpoint> part(List<CrawlEndpoint> everything, int which) {
     return WHOLE
         ? everything
         : IntStream.range(0, everything.size())
@@ -364,29 +374,32 @@ class IsolationIT {
             .toList();
   }
 
-  private Findings walk(
-      Belongings home, Belongings other, List<Asked> everything, List<Somebody> people) {
-    Findings findings = new Findings();
-    if (isKept(other)) {
+  private CrawlFindings walk(
+      TenantTestData home,
+      TenantTestData other,
+      List<CrawlEndpoint> everything,
+      List<CrawlUser> people) {
+    CrawlFindings findings = new CrawlFindings();
+    if (hasSavedForm(other)) {
       keptBefore.add(other.partnership());
     }
     long begin = System.nanoTime();
     Set<String> foreign = minus(other, home);
-    Walk walk = new Walk(home, foreign, findings, DEPTH != Depth.ONCE);
-    List<Belongings> theirs =
+    CrossTenantCrawl walk = new CrossTenantCrawl(home, foreign, findings, DEPTH != Depth.ONCE);
+    List<TenantTestData> tenantTestDatas =
         WHOLE ? List.of(other, other.another(new Random(SEED))) : List.of(other);
     people.parallelStream()
         .forEach(
             who -> {
               if (who.equals(home.unit())) {
-                walk.as(who, everything, theirs);
+                walk.crawlAs(who, everything, tenantTestDatas);
               } else if (DEPTH == Depth.ONCE) {
                 walk.atForeignUrls(who, part(everything, 0), other);
               } else {
-                walk.as(who, part(everything, people.indexOf(who)), List.of(other));
+                walk.crawlAs(who, part(everything, people.indexOf(who)), List.of(other));
               }
             });
-    if (isKept(other)) {
+    if (hasSavedForm(other)) {
       keptAfter.add(other.partnership());
     }
     long operations = everything.stream().filter(a -> a.template().startsWith("/api/")).count();

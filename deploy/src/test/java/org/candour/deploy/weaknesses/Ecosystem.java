@@ -33,7 +33,7 @@ enum Ecosystem {
    */
   static Optional<Ecosystem> named(String name) {
     return Arrays.stream(values())
-        .filter(one -> name.equals(one.title) || name.startsWith(one.title + ":"))
+        .filter(ecosystem -> name.equals(ecosystem.title) || name.startsWith(ecosystem.title + ":"))
         .findFirst();
   }
 

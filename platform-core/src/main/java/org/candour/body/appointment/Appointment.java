@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /**
  * A person's appointment to a post, seat or other role on behalf of an agency, over a date range.
@@ -30,7 +30,7 @@ public record Appointment(
   }
 
   /** Returns whether the appointment is held for at least part of the given day. */
-  public boolean on(LocalDate day) {
+  public boolean isActiveOn(LocalDate day) {
     return !day.isBefore(from) && until.map(last -> !day.isAfter(last)).orElse(true);
   }
 
@@ -38,16 +38,16 @@ public record Appointment(
    * Returns whether the appointment is still held at the end of the given day. If not, another may
    * follow it on that day.
    */
-  public boolean throughout(LocalDate day) {
-    return on(day) && !(left.isPresent() && until.filter(day::equals).isPresent());
+  public boolean isActiveThroughout(LocalDate day) {
+    return isActiveOn(day) && !(left.isPresent() && until.filter(day::equals).isPresent());
   }
 
-  public boolean at(Instant moment) {
-    return on(Civil.dayOf(moment)) && left.map(moment::isBefore).orElse(true);
+  public boolean isActiveAt(Instant moment) {
+    return isActiveOn(LondonTime.dayOf(moment)) && left.map(moment::isBefore).orElse(true);
   }
 
   /** Returns a copy with the given last day and end instant. */
-  public Appointment ending(Optional<LocalDate> last, Optional<Instant> moment) {
+  public Appointment withEnd(Optional<LocalDate> last, Optional<Instant> moment) {
     return new Appointment(person, agency, holding, from, last, moment);
   }
 }

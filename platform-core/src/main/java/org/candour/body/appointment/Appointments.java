@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.jspecify.annotations.Nullable;
 
 /** A partnership's appointment history, queryable by date. */
@@ -45,12 +45,12 @@ public final class Appointments {
     return held(byHolding.get(holding), day);
   }
 
-  private static List<Appointment> held(@Nullable List<Appointment> some, LocalDate day) {
-    if (some == null) {
+  private static List<Appointment> held(@Nullable List<Appointment> appointments, LocalDate day) {
+    if (appointments == null) {
       return List.of();
     }
-    List<Appointment> held = new ArrayList<>(some);
-    held.removeIf(a -> !a.on(day));
+    List<Appointment> held = new ArrayList<>(appointments);
+    held.removeIf(a -> !a.isActiveOn(day));
     return Collections.unmodifiableList(held);
   }
 
@@ -65,14 +65,14 @@ public final class Appointments {
   }
 
   /** Returns whether the post has a holder for the given agency on a day. */
-  public boolean has(String post, String agency, LocalDate day) {
+  public boolean hasHolder(String post, String agency, LocalDate day) {
     return to(new HoldsPost(post), day).stream().anyMatch(a -> a.agency().equals(agency));
   }
 
   public Set<String> postsOf(PersonId person, LocalDate day) {
     Set<String> posts = new HashSet<>();
-    for (Appointment one : heldBy(person, day)) {
-      if (one.holding() instanceof HoldsPost holds) {
+    for (Appointment appointment : heldBy(person, day)) {
+      if (appointment.holding() instanceof HoldsPost holds) {
         posts.add(holds.post());
       }
     }
@@ -82,7 +82,7 @@ public final class Appointments {
   /** Returns the agencies a person represents on a day. */
   public Set<String> agenciesOf(PersonId person, LocalDate day) {
     Set<String> agencies = new HashSet<>();
-    heldBy(person, day).forEach(one -> agencies.add(one.agency()));
+    heldBy(person, day).forEach(appointment -> agencies.add(appointment.agency()));
     return Collections.unmodifiableSet(agencies);
   }
 
@@ -91,25 +91,25 @@ public final class Appointments {
    * Permission checks use this view.
    */
   public Appointments at(Instant moment) {
-    LocalDate day = Civil.dayOf(moment);
-    Predicate<Appointment> gone = a -> a.on(day) && !a.at(moment);
+    LocalDate day = LondonTime.dayOf(moment);
+    Predicate<Appointment> gone = a -> a.isActiveOn(day) && !a.isActiveAt(moment);
     return left.stream().noneMatch(gone)
         ? this
         : new Appointments(all.stream().filter(gone.negate()).toList());
   }
 
   /** Returns a copy without the given appointment. */
-  public Appointments without(Appointment one) {
-    return new Appointments(all.stream().filter(a -> !a.equals(one)).toList());
+  public Appointments without(Appointment appointment) {
+    return new Appointments(all.stream().filter(a -> !a.equals(appointment)).toList());
   }
 
   public Stream<Appointment> on(LocalDate day) {
-    return all.stream().filter(a -> a.on(day));
+    return all.stream().filter(a -> a.isActiveOn(day));
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof Appointments its && all.equals(its.all);
+    return other instanceof Appointments appointments && all.equals(appointments.all);
   }
 
   @Override

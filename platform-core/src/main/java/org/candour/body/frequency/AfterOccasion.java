@@ -3,12 +3,12 @@ package org.candour.body.frequency;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.frequency.Expected.State;
+import org.candour.body.frequency.ExpectedOccurrence.State;
 import org.candour.rule.Sentence;
-import org.candour.time.Civil;
+import org.candour.time.DeadlineCalculation;
 import org.candour.time.Limit;
-import org.candour.time.On;
-import org.candour.time.Reckoning;
+import org.candour.time.LondonTime;
+import org.candour.time.OnDate;
 import org.candour.time.WorkingCalendar;
 
 /**
@@ -19,36 +19,45 @@ import org.candour.time.WorkingCalendar;
  */
 public record AfterOccasion(String occasion, String name, Limit limit) implements Frequency {
   @Override
-  public List<Expected> on(LocalDate day, Occurrences diary, WorkingCalendar calendar) {
-    return diary.occasions().stream()
-        .filter(one -> one.occasion().equals(occasion))
-        .filter(one -> !one.day().isBefore(diary.since()) && !one.day().isAfter(day))
-        .map(one -> on(one, day, diary, calendar))
+  public List<ExpectedOccurrence> on(
+      LocalDate day, Occurrences occurrences, WorkingCalendar calendar) {
+    return occurrences.occasions().stream()
+        .filter(occurrence -> occurrence.occasion().equals(occasion))
+        .filter(
+            occurrence ->
+                !occurrence.day().isBefore(occurrences.since()) && !occurrence.day().isAfter(day))
+        .map(occurrence -> on(occurrence, day, occurrences, calendar))
         .toList();
   }
 
-  private Expected on(
-      Occurrences.Occurrence one, LocalDate day, Occurrences diary, WorkingCalendar calendar) {
-    Reckoning due = limit.from(new On(one.day()), calendar);
-    String says = "After " + name + " (" + one.about() + "): " + due.words() + ".";
+  private ExpectedOccurrence on(
+      Occurrences.Occurrence occurrence,
+      LocalDate day,
+      Occurrences occurrences,
+      WorkingCalendar calendar) {
+    DeadlineCalculation due = limit.from(new OnDate(occurrence.day()), calendar);
+    String says = "After " + name + " (" + occurrence.about() + "): " + due.words() + ".";
     Optional<LocalDate> done =
-        diary.times().stream()
-            .filter(time -> time.answers(one) && !time.day().isAfter(day))
+        occurrences.times().stream()
+            .filter(time -> time.satisfies(occurrence) && !time.day().isAfter(day))
             .map(Occurrences.Time::day)
             .findFirst();
     boolean set =
-        diary.times().stream()
+        occurrences.times().stream()
             .anyMatch(
                 time ->
-                    time.answers(one) && time.day().isAfter(day) && !time.day().isAfter(due.day()));
-    return done.map(on -> kept(on, due, says, diary))
-        .orElseGet(() -> Expected.pending(due.day(), day, set, says));
+                    time.satisfies(occurrence)
+                        && time.day().isAfter(day)
+                        && !time.day().isAfter(due.day()));
+    return done.map(on -> fulfilled(on, due, says, occurrences))
+        .orElseGet(() -> ExpectedOccurrence.pending(due.day(), day, set, says));
   }
 
-  private static Expected kept(LocalDate on, Reckoning due, String says, Occurrences diary) {
-    String when = " " + Sentence.start(diary.words().done()) + " on " + Civil.words(on);
+  private static ExpectedOccurrence fulfilled(
+      LocalDate on, DeadlineCalculation due, String says, Occurrences diary) {
+    String when = " " + Sentence.capitalise(diary.words().done()) + " on " + LondonTime.format(on);
     String late = on.isAfter(due.day()) ? ", too late." : ".";
-    return new Expected(State.KEPT, due.day(), says + when + late);
+    return new ExpectedOccurrence(State.KEPT, due.day(), says + when + late);
   }
 
   @Override

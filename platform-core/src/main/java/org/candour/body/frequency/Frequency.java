@@ -9,13 +9,18 @@ import org.candour.time.WorkingCalendar;
  * recurring duty. Dates are in London time.
  */
 public sealed interface Frequency
-    permits InEach, InAny, InMonths, AgainAndAgain, WhileLive, AfterOccasion {
+    permits CalendarPeriodFrequency,
+        RollingPeriodFrequency,
+        InMonths,
+        FixedInterval,
+        WhileLive,
+        AfterOccasion {
   /**
    * Returns the required occurrences and their status as of a day, oldest first.
    *
-   * @param diary the actual occurrences; those after the day count as scheduled
+   * @param occurrences the actual occurrences; those after the day count as scheduled
    */
-  List<Expected> on(LocalDate day, Occurrences diary, WorkingCalendar calendar);
+  List<ExpectedOccurrence> on(LocalDate day, Occurrences occurrences, WorkingCalendar calendar);
 
   /** Describes the frequency, such as "at least 4 times in each year". */
   String words();

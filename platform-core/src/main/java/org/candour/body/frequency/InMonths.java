@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.body.frequency.Expected.State;
+import org.candour.body.frequency.ExpectedOccurrence.State;
 import org.candour.rule.Sentence;
 import org.candour.time.WorkingCalendar;
 
@@ -28,31 +28,33 @@ public record InMonths(Set<Month> months, boolean usually) implements Frequency 
   }
 
   @Override
-  public List<Expected> on(LocalDate day, Occurrences diary, WorkingCalendar calendar) {
-    List<Expected> all = new ArrayList<>();
-    YearMonth month = YearMonth.from(diary.since().minusDays(1)).plusMonths(1);
+  public List<ExpectedOccurrence> on(
+      LocalDate day, Occurrences occurrences, WorkingCalendar calendar) {
+    List<ExpectedOccurrence> all = new ArrayList<>();
+    YearMonth month = YearMonth.from(occurrences.since().minusDays(1)).plusMonths(1);
     YearMonth now = YearMonth.from(day);
     while (month.isBefore(now)) {
-      if (months.contains(month.getMonth()) && none(month, diary.done(day))) {
-        all.add(passed(month, diary));
+      if (months.contains(month.getMonth()) && none(month, occurrences.done(day))) {
+        all.add(skipped(month, occurrences));
       }
       month = month.plusMonths(1);
     }
-    all.add(next(day, diary));
+    all.add(next(day, occurrences));
     return all;
   }
 
-  private Expected passed(YearMonth month, Occurrences diary) {
+  private ExpectedOccurrence skipped(YearMonth month, Occurrences diary) {
     String says = "No " + diary.words().one() + " " + diary.words().done() + " in " + words(month);
     return usually
-        ? new Expected(State.UNUSUAL, month.atEndOfMonth(), says + ", when there usually is one.")
-        : new Expected(State.MISSED, month.atEndOfMonth(), "Missed: " + says + ".");
+        ? new ExpectedOccurrence(
+            State.UNUSUAL, month.atEndOfMonth(), says + ", when there usually is one.")
+        : new ExpectedOccurrence(State.MISSED, month.atEndOfMonth(), "Missed: " + says + ".");
   }
 
   /**
    * Returns the first listed month, from the current one onwards, that has no completed occurrence.
    */
-  private Expected next(LocalDate day, Occurrences diary) {
+  private ExpectedOccurrence next(LocalDate day, Occurrences diary) {
     YearMonth month = YearMonth.from(day);
     while (!months.contains(month.getMonth()) || !none(month, diary.done(day))) {
       month = month.plusMonths(1);
@@ -60,7 +62,7 @@ public record InMonths(Set<Month> months, boolean usually) implements Frequency 
     LocalDate last = month.atEndOfMonth();
     String says =
         (usually ? "Usually " : "To be ") + diary.words().done() + " in " + words(month) + ".";
-    return Expected.pending(last, day, !none(month, diary.set(day)), says);
+    return ExpectedOccurrence.pending(last, day, !none(month, diary.scheduled(day)), says);
   }
 
   private static boolean none(YearMonth month, List<LocalDate> days) {

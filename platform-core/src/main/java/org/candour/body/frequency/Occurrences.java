@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param words the nouns and verb used in messages
  */
 public record Occurrences(
-    LocalDate since, List<Time> times, List<Occurrence> occasions, List<Live> live, Words words) {
+    LocalDate since, List<Time> times, List<Occurrence> occasions, List<Live> live, Labels words) {
   public Occurrences {
     times = times.stream().sorted(Comparator.comparing(Time::day)).toList();
     occasions = List.copyOf(occasions);
@@ -35,8 +35,8 @@ public record Occurrences(
       return new Time(day, Optional.empty());
     }
 
-    boolean answers(Occurrence one) {
-      return !day.isBefore(one.day()) && about.map(one.about()::equals).orElse(true);
+    boolean satisfies(Occurrence occurrence) {
+      return !day.isBefore(occurrence.day()) && about.map(occurrence.about()::equals).orElse(true);
     }
   }
 
@@ -55,11 +55,11 @@ public record Occurrences(
    * @param until the end date; empty while the review continues
    */
   public record Live(String review, LocalDate from, Optional<LocalDate> until) {
-    boolean touches(Live next) {
+    boolean overlaps(Live next) {
       return until.map(end -> !next.from.isAfter(end)).orElse(true);
     }
 
-    Live with(Live next) {
+    Live mergedWith(Live next) {
       boolean open = until.isEmpty() || next.until.isEmpty();
       Optional<LocalDate> later =
           Stream.concat(until.stream(), next.until.stream()).max(Comparator.naturalOrder());
@@ -71,10 +71,10 @@ public record Occurrences(
    * The singular noun, plural noun and verb used in messages, such as "meeting", "meetings" and
    * "held".
    */
-  public record Words(String one, String many, String done) {
-    public static final Words MEETINGS = new Words("meeting", "meetings", "held");
+  public record Labels(String one, String many, String done) {
+    public static final Labels MEETINGS = new Labels("meeting", "meetings", "held");
 
-    public static final Words DUTY = new Words("time", "times", "done");
+    public static final Labels DUTY = new Labels("time", "times", "done");
 
     String count(int number) {
       return number + " " + (number == 1 ? one : many);
@@ -87,13 +87,13 @@ public record Occurrences(
   }
 
   /** Returns the scheduled dates, after today. */
-  List<LocalDate> set(LocalDate today) {
+  List<LocalDate> scheduled(LocalDate today) {
     return days().filter(day -> day.isAfter(today)).toList();
   }
 
   /** Returns whether an occurrence is scheduled after today and no later than {@code last}. */
-  boolean setBy(LocalDate last, LocalDate today) {
-    return set(today).stream().anyMatch(day -> !day.isAfter(last));
+  boolean isScheduledBy(LocalDate last, LocalDate today) {
+    return scheduled(today).stream().anyMatch(day -> !day.isAfter(last));
   }
 
   private Stream<LocalDate> days() {
@@ -101,18 +101,18 @@ public record Occurrences(
   }
 
   /** Returns the periods in which at least one review of the type was live, merging overlaps. */
-  List<Live> spells(String review) {
+  List<Live> livePeriods(String review) {
     List<Live> spells = new ArrayList<>();
     live.stream()
-        .filter(one -> one.review().equals(review))
+        .filter(live -> live.review().equals(review))
         .sorted(Comparator.comparing(Live::from))
         .forEach(
-            one -> {
+            live -> {
               int last = spells.size() - 1;
-              if (last >= 0 && spells.get(last).touches(one)) {
-                spells.set(last, spells.get(last).with(one));
+              if (last >= 0 && spells.get(last).overlaps(live)) {
+                spells.set(last, spells.get(last).mergedWith(live));
               } else {
-                spells.add(one);
+                spells.add(live);
               }
             });
     return spells;

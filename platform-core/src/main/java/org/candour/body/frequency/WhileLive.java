@@ -13,19 +13,20 @@ import org.candour.time.WorkingCalendar;
  */
 public record WhileLive(String review, String name, Recurrence recurrence) implements Frequency {
   @Override
-  public List<Expected> on(LocalDate day, Occurrences diary, WorkingCalendar calendar) {
-    return diary.spells(review).stream()
+  public List<ExpectedOccurrence> on(
+      LocalDate day, Occurrences occurrences, WorkingCalendar calendar) {
+    return occurrences.livePeriods(review).stream()
         .filter(spell -> !spell.from().isAfter(day))
-        .flatMap(spell -> in(spell, day, diary, calendar).stream())
+        .flatMap(spell -> in(spell, day, occurrences, calendar).stream())
         .toList();
   }
 
-  private List<Expected> in(
+  private List<ExpectedOccurrence> in(
       Occurrences.Live spell, LocalDate day, Occurrences diary, WorkingCalendar calendar) {
     LocalDate until = spell.until().filter(end -> !end.isAfter(day)).orElse(day);
     boolean over = spell.until().map(end -> !end.isAfter(day)).orElse(false);
-    return AgainAndAgain.rounds(recurrence, spell.from(), until, day, diary, calendar).stream()
-        .filter(expected -> !over || expected.state() == Expected.State.MISSED)
+    return FixedInterval.rounds(recurrence, spell.from(), until, day, diary, calendar).stream()
+        .filter(expected -> !over || expected.state() == ExpectedOccurrence.State.MISSED)
         .toList();
   }
 

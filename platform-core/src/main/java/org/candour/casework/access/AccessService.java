@@ -2,16 +2,16 @@ package org.candour.casework.access;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.cases.CaseEntries;
+import org.candour.casework.cases.CaseCommandHandler;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Change;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.CommandContext;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
-import org.candour.casework.request.Undone;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.request.RollbackException;
 import org.candour.casework.store.ReadKind;
 import org.candour.rule.Reason;
 
@@ -19,32 +19,33 @@ import org.candour.rule.Reason;
 public record AccessService(CommandRunner runner, QueryRunner queries) {
 
   /** Acknowledges an access request without revealing whether the case exists. */
-  public record Asked() {}
+  public record RequestAccepted() {}
 
   /**
    * The result of an access command.
    *
    * @param open whether the caller still has access to the case
    */
-  public record Said(String reference, boolean open) {}
+  public record AccessResult(String reference, boolean open) {}
 
   /**
    * Returns who has access to a case. Empty for users who can neither decide requests nor declare
    * conflicts of interest for others.
    */
-  public Optional<AccessView> view(Who who, String reference) {
+  public Optional<AccessView> view(TenantUser who, String reference) {
     return queries.ofCase(
         who,
         ReadKind.ACCESS,
         reference,
-        (request, opened) -> entries(new Change(request, Terms.now())).view(opened));
+        (request, opened) ->
+            entries(new CommandContext(request, CommandOptions.now())).view(opened));
   }
 
   /**
    * Returns every agency with its possible contacts for a case, and no other case content. Empty
    * unless the caller is in the business unit, which sets the contacts.
    */
-  public List<AccessView.AgencyAnswers> contacts(Who who, String reference) {
+  public List<AccessView.AgencyRepresentatives> contacts(TenantUser who, String reference) {
     return queries
         .read(
             who,
@@ -52,7 +53,7 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
                 request
                     .open(reference)
                     .filter(opened -> request.caller().runs())
-                    .map(opened -> new AgencyViews(request, opened).all())
+                    .map(opened -> new AgencyRepresentativeViewBuilder(request, opened).all())
                     .orElse(List.of()))
         .orElse(List.of());
   }
@@ -61,9 +62,10 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
    * Requests access to a case by reference. The response is the same whether or not the case
    * exists.
    */
-  public Outcome<Asked> ask(Who who, String reference, String reason, Terms terms) {
+  public Outcome<RequestAccepted> requestAccess(
+      TenantUser who, String reference, String reason, CommandOptions terms) {
     if (reason.isBlank()) {
-      return queries.read(who, Request::caller).isEmpty()
+      return queries.read(who, RequestContext::caller).isEmpty()
           ? new Outcome.NotFound<>("partnership")
           : new Outcome.Refused<>(List.of(Reason.input("reason", "Give the reason why you ask.")));
     }
@@ -74,41 +76,43 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
         Optional.empty(),
         change -> {
           // ignore the caller's options, or a refusal would reveal that the case exists
-          entries(new Change(change.request(), Terms.now())).ask(reference.strip(), reason);
-          return new CommandRunner.Written<>(new Asked(), reference.strip());
+          entries(new CommandContext(change.request(), CommandOptions.now()))
+              .requestAccess(reference.strip(), reason);
+          return new CommandRunner.Written<>(new RequestAccepted(), reference.strip());
         },
-        where -> new Outcome.Done<>(new Asked()));
+        where -> new Outcome.Done<>(new RequestAccepted()));
   }
 
   /** Executes an access command on a case. */
-  public Outcome<Said> on(Who who, String reference, Command.OnAccess command, Terms terms) {
+  public Outcome<AccessResult> execute(
+      TenantUser who, String reference, Command.OnAccess command, CommandOptions terms) {
     return runner.write(
         who,
         command,
         terms,
         Optional.of(reference),
         change -> {
-          Request.Opened opened =
+          RequestContext.OpenedCase opened =
               change
                   .request()
                   .open(reference)
-                  .orElseThrow(() -> new Undone(new Outcome.NotFound<>("case")));
-          AccessEntries.Said said = entries(change).say(opened, command);
+                  .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+          AccessCommandHandler.Result result = entries(change).handle(opened, command);
           return new CommandRunner.Written<>(
-              new Said(said.row().reference(), said.open()), said.row().reference());
+              new AccessResult(result.row().reference(), result.open()), result.row().reference());
         },
-        where -> new Outcome.Done<>(new Said(where, opens(who, where))));
+        where -> new Outcome.Done<>(new AccessResult(where, hasAccess(who, where))));
   }
 
-  private static AccessEntries entries(Change change) {
-    return new AccessEntries(new CaseEntries(change));
+  private static AccessCommandHandler entries(CommandContext change) {
+    return new AccessCommandHandler(new CaseCommandHandler(change));
   }
 
   /**
    * Returns whether the user has access to a case. Nothing is disclosed, so nothing is written to
    * the access log.
    */
-  public boolean opens(Who who, String reference) {
+  public boolean hasAccess(TenantUser who, String reference) {
     return queries.read(who, request -> request.open(reference).isPresent()).orElse(false);
   }
 }

@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.engine.access.AccessGrounds;
-import org.candour.time.Civil;
-import org.candour.time.When;
+import org.candour.engine.access.AccessDecision;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
 
 /**
  * Who has access to a case, as shown to those who manage access. An agency's contact sees only the
@@ -25,7 +25,7 @@ import org.candour.time.When;
 public record AccessView(
     String reference,
     String title,
-    List<AgencyAnswers> agencies,
+    List<AgencyRepresentatives> agencies,
     List<Reader> readers,
     List<Waiting> waiting,
     List<Excluded> excluded,
@@ -45,7 +45,7 @@ public record AccessView(
    * Returns whether the caller manages access to the whole case, rather than only their agency's
    * representatives.
    */
-  public boolean keeps() {
+  public boolean managesAccess() {
     return answers || declares;
   }
 
@@ -58,22 +58,22 @@ public record AccessView(
    * @param proposed the person suggested as the agency's contact
    * @param sets whether the caller may set the contact
    */
-  public record AgencyAnswers(
+  public record AgencyRepresentatives(
       String agency,
       String name,
-      List<Answering> named,
-      List<Answering> standIns,
-      List<Answering> others,
+      List<Representative> named,
+      List<Representative> standIns,
+      List<Representative> others,
       Optional<String> proposed,
       boolean sets) {
-    public AgencyAnswers {
+    public AgencyRepresentatives {
       named = List.copyOf(named);
       standIns = List.copyOf(standIns);
       others = List.copyOf(others);
     }
 
     public boolean hasContact() {
-      return named.stream().anyMatch(Answering::contact);
+      return named.stream().anyMatch(Representative::contact);
     }
   }
 
@@ -84,7 +84,7 @@ public record AccessView(
    * @param telephone the telephone number, shown only to those who manage the case
    * @param cover who covers for them today
    */
-  public record Answering(
+  public record Representative(
       String person,
       String name,
       String capacity,
@@ -93,10 +93,10 @@ public record AccessView(
       Optional<String> telephone,
       Optional<StandsIn> cover) {
     /** Returns the name with the telephone number and cover details. */
-    public String words() {
+    public String label() {
       return name
           + telephone.map(number -> ", " + number).orElse("")
-          + cover.map(its -> " (" + its.words() + ")").orElse("");
+          + cover.map(standsIn -> " (" + standsIn.label() + ")").orElse("");
     }
   }
 
@@ -107,8 +107,8 @@ public record AccessView(
    */
   public record StandsIn(String person, String name, LocalDate until) {
     /** Returns the text shown after the absent person's name. */
-    public String words() {
-      return "away until " + Civil.words(until) + ", " + name + " covers";
+    public String label() {
+      return "away until " + LondonTime.format(until) + ", " + name + " covers";
     }
   }
 
@@ -121,13 +121,13 @@ public record AccessView(
       String person,
       String name,
       String capacity,
-      List<AccessGrounds.Ground> grounds,
+      List<AccessDecision.AccessReason> grounds,
       Optional<LocalDate> onRequest) {}
 
   /** A pending access request. The reason is empty if it has been erased. */
   public record Waiting(
-      String person, String name, String capacity, Optional<String> reason, When asked) {}
+      String person, String name, String capacity, Optional<String> reason, EventTime asked) {}
 
   /** A person who is denied access. */
-  public record Excluded(String person, String name, When since) {}
+  public record Excluded(String person, String name, EventTime since) {}
 }

@@ -7,25 +7,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.candour.casework.cases.CaseEntries;
+import org.candour.casework.cases.CaseCommandHandler;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Change;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.CommandContext;
 import org.candour.casework.request.CommandRunner;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
-import org.candour.casework.request.Undone;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.request.RollbackException;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.ReadKind;
 import org.candour.casework.store.actions.ActionFilter;
 import org.candour.casework.store.actions.ActionItem;
 import org.candour.criteria.Value;
-import org.candour.journal.Happening.ActionReported;
-import org.candour.spreadsheet.ListFile;
-import org.candour.time.Civil;
+import org.candour.journal.JournalEvent.ActionReported;
+import org.candour.spreadsheet.SpreadsheetDownload;
+import org.candour.time.LondonTime;
 
 /**
  * Queries and commands for post-review actions, used by those who manage them and by their owners.
@@ -33,52 +33,56 @@ import org.candour.time.Civil;
 public record ActionService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns one action to its owner or to a user with access to the case, and logs the access. */
-  public Optional<ActionView> view(Who who, String reference, String action) {
+  public Optional<ActionView> view(TenantUser who, String reference, String action) {
     return queries.find(who, ReadKind.ACTIONS, request -> view(request, reference, action));
   }
 
-  private static Optional<ActionView> view(Request request, String reference, String action) {
+  private static Optional<ActionView> view(
+      RequestContext request, String reference, String action) {
     Optional<ActionView> view = found(request, reference, action);
-    request.data().caseOf(reference).ifPresent(row -> read(request, row, view.isPresent()));
+    request.data().caseOf(reference).ifPresent(row -> logAccess(request, row, view.isPresent()));
     return view;
   }
 
-  private static void read(Request request, CaseRow row, boolean shown) {
+  private static void logAccess(RequestContext request, CaseRow row, boolean shown) {
     if (shown) {
-      request.readings().opened(request.caller(), ReadKind.ACTIONS, row.id());
+      request.accessLog().logAccess(request.caller(), ReadKind.ACTIONS, row.id());
     } else if (request.open(row).isEmpty()) {
-      request.readings().refused(request.caller(), ReadKind.ACTIONS, row.id());
+      request.accessLog().logRefused(request.caller(), ReadKind.ACTIONS, row.id());
     }
   }
 
-  private static Optional<ActionView> found(Request request, String reference, String action) {
+  private static Optional<ActionView> found(
+      RequestContext request, String reference, String action) {
     return request
         .data()
         .caseOf(reference)
-        .flatMap(new ActionDoor(request)::open)
+        .flatMap(new ActionAccessPolicy(request)::visibleIn)
         .flatMap(
             seen ->
-                new ActionViews(request)
+                new ActionViewBuilder(request)
                     .of(seen).stream()
-                        .filter(one -> one.action().action().equals(action))
+                        .filter(actionView -> actionView.action().action().equals(action))
                         .findFirst());
   }
 
   /** Returns the actions of a case the user can access, and logs the access. */
-  public List<ActionView> ofCase(Who who, String reference) {
+  public List<ActionView> ofCase(TenantUser who, String reference) {
     return queries
         .ofCase(
             who,
             ReadKind.ACTIONS,
             reference,
             (request, opened) ->
-                new ActionDoor(request).open(opened.row()).map(new ActionViews(request)::of))
+                new ActionAccessPolicy(request)
+                    .visibleIn(opened.row())
+                    .map(new ActionViewBuilder(request)::of))
         .orElse(List.of());
   }
 
   /** Records a progress report for an action. */
   public Outcome<ActionView> report(
-      Who who, String reference, Command.ReportAction command, Terms terms) {
+      TenantUser who, String reference, Command.ReportAction command, CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -95,15 +99,16 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
                 .orElseGet(() -> new Outcome.NotFound<>("action")));
   }
 
-  private static void report(Change change, String reference, Command.ReportAction command) {
-    ActionDoor.Seen seen =
+  private static void report(
+      CommandContext change, String reference, Command.ReportAction command) {
+    ActionAccessPolicy.VisibleActions seen =
         change
             .data()
             .caseOf(reference)
-            .flatMap(new ActionDoor(change.request())::open)
-            .filter(its -> its.plan().action(command.action()).isPresent())
-            .orElseThrow(() -> new Undone(new Outcome.NotFound<>("case")));
-    new CaseEntries(change)
+            .flatMap(new ActionAccessPolicy(change.request())::visibleIn)
+            .filter(visibleActions -> visibleActions.plan().action(command.action()).isPresent())
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+    new CaseCommandHandler(change)
         .append(
             seen.row(),
             seen.loaded().journal(),
@@ -115,31 +120,34 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns a page of actions across all cases, earliest due first, and logs the access. */
-  public Lists.Page<ActionView> list(Who who, ActionsWanted wanted, int page) {
+  public ListRows.Page<ActionView> list(TenantUser who, ActionSearchCriteria wanted, int page) {
     return queries
-        .read(who, request -> new ActionList(request).page(wanted, page))
-        .orElseGet(() -> new Lists.Page<>(List.of(), page, ActionList.PAGE, 0));
+        .read(who, request -> new ActionListQuery(request).page(wanted, page))
+        .orElseGet(() -> new ListRows.Page<>(List.of(), page, ActionListQuery.PAGE, 0));
   }
 
   /** Returns all matching actions. */
-  public List<ActionView> whole(Who who, ActionsWanted wanted) {
-    return queries.read(who, request -> new ActionList(request).whole(wanted)).orElse(List.of());
+  public List<ActionView> listAll(TenantUser who, ActionSearchCriteria wanted) {
+    return queries
+        .read(who, request -> new ActionListQuery(request).unpaged(wanted))
+        .orElse(List.of());
   }
 
   /** Exports the matching actions as a spreadsheet. */
-  public ListFile file(Who who, ActionsWanted wanted) {
-    LocalDate today = Civil.dayOf(queries.now());
-    return new ListFile("actions-" + today, new ActionSheet(whole(who, wanted), today));
+  public SpreadsheetDownload file(TenantUser who, ActionSearchCriteria wanted) {
+    LocalDate today = LondonTime.dayOf(queries.now());
+    return new SpreadsheetDownload(
+        "actions-" + today, new ActionExport(listAll(who, wanted), today));
   }
 
   /** Returns the ids of overdue actions, by case reference. */
-  public Map<String, Set<String>> overdue(Who who) {
+  public Map<String, Set<String>> overdue(TenantUser who) {
     return queries.read(who, request -> overdue(request)).orElse(Map.of());
   }
 
-  private static Map<String, Set<String>> overdue(Request request) {
-    return new ActionDoor(request)
-        .list(ActionFilter.open().before(Civil.dayOf(request.now()))).stream()
+  private static Map<String, Set<String>> overdue(RequestContext request) {
+    return new ActionAccessPolicy(request)
+        .list(ActionFilter.open().before(LondonTime.dayOf(request.now()))).stream()
             .collect(
                 Collectors.groupingBy(
                     ActionItem::reference,

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.casework.request.Caller;
-import org.candour.engine.actions.ActionStanding;
-import org.candour.engine.actions.ActionStanding.State;
+import org.candour.engine.actions.ActionStatus;
+import org.candour.engine.actions.ActionStatus.State;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -24,7 +24,7 @@ public record ActionView(
     Caller caller,
     String reference,
     boolean inCase,
-    ActionStanding action,
+    ActionStatus action,
     String owner,
     Optional<String> recommendation,
     List<String> came,
@@ -51,9 +51,9 @@ public record ActionView(
    * Returns the latest progress report, or the outcome once the action is done. Empty if there is
    * none.
    */
-  public String lastSaid() {
+  public String latestReport() {
     return (isDone() ? action.outcome() : action.progress())
-        .flatMap(ActionStanding.Said::text)
+        .flatMap(ActionStatus.Update::text)
         .map(text -> text.words())
         .orElse("");
   }

@@ -3,15 +3,15 @@ package org.candour.casework.cases;
 import java.time.Instant;
 import java.util.Optional;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.journal.JournalReader;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.PartnershipData;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
-import org.candour.casework.request.Undone;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.request.RollbackException;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.ReadKind;
 
@@ -19,37 +19,39 @@ import org.candour.casework.store.ReadKind;
 public record CaseService(CommandRunner runner, QueryRunner queries) {
 
   /** Makes a referral, which creates a case with its first review. */
-  public Outcome<CaseView> refer(Who who, Command.Refer command, Terms terms) {
+  public Outcome<CaseView> refer(TenantUser who, Command.Refer command, CommandOptions terms) {
     return runner.write(
         who,
         command,
         terms,
         Optional.empty(),
-        act -> grown(act.request(), new CaseEntries(act).refer(command)),
-        where -> again(who, where));
+        act -> toResult(act.request(), new CaseCommandHandler(act).refer(command)),
+        where -> replay(who, where));
   }
 
   /** Executes a command on a case. */
-  public Outcome<CaseView> on(Who who, String reference, Command.OnCase command, Terms terms) {
+  public Outcome<CaseView> execute(
+      TenantUser who, String reference, Command.OnCase command, CommandOptions terms) {
     return runner.write(
         who,
         command,
         terms,
         Optional.of(reference),
         act -> {
-          CaseEntries entries = new CaseEntries(act);
-          Request.Opened opened = entries.find(reference);
-          if (act.stale(command, opened.journal().head())) {
-            throw new Undone(new Outcome.Changed<>(asItIs(act.request(), opened)));
+          CaseCommandHandler entries = new CaseCommandHandler(act);
+          RequestContext.OpenedCase opened = entries.find(reference);
+          if (act.isStale(command, opened.journal().head())) {
+            throw new RollbackException(new Outcome.Changed<>(currentView(act.request(), opened)));
           }
-          return grown(act.request(), entries.onCase(opened.row(), opened.journal(), command));
+          return toResult(act.request(), entries.onCase(opened.row(), opened.journal(), command));
         },
-        where -> again(who, where));
+        where -> replay(who, where));
   }
 
-  private static CommandRunner.Written<CaseView> grown(Request request, CaseEntries.Grown grown) {
+  private static CommandRunner.Written<CaseView> toResult(
+      RequestContext request, CaseCommandHandler.UpdatedCase grown) {
     CaseView view =
-        new CaseViews(request)
+        new CaseViewBuilder(request)
             .ofCase(
                 grown.row().id(),
                 new PartnershipData.Journal(grown.entries(), grown.head()),
@@ -58,73 +60,78 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
     return new CommandRunner.Written<>(view, grown.row().reference());
   }
 
-  private Outcome<CaseView> again(Who who, String reference) {
+  private Outcome<CaseView> replay(TenantUser who, String reference) {
     return view(who, reference)
         .<Outcome<CaseView>>map(Outcome.Done::new)
         .orElseGet(() -> new Outcome.NotFound<>("case"));
   }
 
   /** Returns the current view of a case and logs the access. */
-  public Optional<CaseView> view(Who who, String reference) {
+  public Optional<CaseView> view(TenantUser who, String reference) {
     return view(who, reference, ReadKind.CASE);
   }
 
   /** Returns the current view of a case and logs an access of the given kind. */
-  public Optional<CaseView> view(Who who, String reference, ReadKind what) {
+  public Optional<CaseView> view(TenantUser who, String reference, ReadKind what) {
     return queries.ofCase(
-        who, what, reference, (request, opened) -> Optional.of(asItIs(request, opened)));
+        who, what, reference, (request, opened) -> Optional.of(currentView(request, opened)));
   }
 
   /** A case view, with whether the hash chain verifies against the stored bytes. */
   public record Verified(CaseView view, boolean holds) {}
 
   /** Returns the current view of a case with its journal verified, and logs the access. */
-  public Optional<Verified> verified(Who who, String reference) {
+  public Optional<Verified> verified(TenantUser who, String reference) {
     return queries.ofCase(
         who,
         ReadKind.CASE,
         reference,
         (request, opened) ->
-            Optional.of(new Verified(asItIs(request, opened), holds(request, opened.row().id()))));
+            Optional.of(
+                new Verified(currentView(request, opened), isIntact(request, opened.row().id()))));
   }
 
-  private static boolean holds(Request request, String id) {
-    return JournalReader.holds(
+  private static boolean isIntact(RequestContext request, String id) {
+    return JournalReader.isIntact(
         request.partnership(), request.tx().journals().of(request.partnership(), id));
   }
 
   /** Returns a case as it was known at an instant, and logs the access. */
-  public Optional<CaseView> view(Who who, String reference, Instant asKnownAt) {
+  public Optional<CaseView> view(TenantUser who, String reference, Instant asKnownAt) {
     return queries.ofCase(
         who,
         ReadKind.CASE,
         reference,
         (request, opened) ->
-            Optional.of(new CaseViews(request).ofCase(opened, Optional.of(asKnownAt))));
+            Optional.of(new CaseViewBuilder(request).ofCase(opened, Optional.of(asKnownAt))));
   }
 
-  private static CaseView asItIs(Request request, Request.Opened opened) {
-    return new CaseViews(request).ofCase(opened, Optional.empty());
+  private static CaseView currentView(RequestContext request, RequestContext.OpenedCase opened) {
+    return new CaseViewBuilder(request).ofCase(opened, Optional.empty());
   }
 
   /** Assembles a paper of a review on demand, and logs the access or its refusal. */
-  public Optional<PaperView> paper(Who who, String reference, String review, String paper) {
+  public Optional<PaperView> paper(TenantUser who, String reference, String review, String paper) {
     return queries.ofCase(
         who,
         ReadKind.PAPER,
         reference,
-        (request, opened) -> PaperView.of(asItIs(request, opened), review, paper, request.now()),
+        (request, opened) ->
+            PaperView.of(currentView(request, opened), review, paper, request.now()),
         CaseService::recordPaper);
   }
 
-  private static void recordPaper(Request request, CaseRow row, PaperView shown) {
+  private static void recordPaper(RequestContext request, CaseRow row, PaperView shown) {
     shown
         .paper()
         .ifPresent(
-            its ->
+            paperStatus ->
                 request
-                    .readings()
-                    .paper(
-                        request.caller(), its.paper().name(), !its.against().isEmpty(), row.id()));
+                    .accessLog()
+                    .logPaper(
+                        request.caller(),
+                        paperStatus.paper().name(),
+                        !paperStatus.against().isEmpty(),
+                        row.id()));
   }
 }

@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.casework.request.Caller;
-import org.candour.engine.access.PaperStanding;
-import org.candour.engine.involved.Theirs;
+import org.candour.engine.access.PaperStatus;
+import org.candour.engine.involved.AssignedTask;
 import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.HiddenStep;
+import org.candour.engine.progress.LazyList;
 import org.candour.engine.progress.Offer;
-import org.candour.engine.progress.Unseen;
-import org.candour.engine.progress.WhenRead;
 import org.candour.framework.Framework;
-import org.candour.framework.History;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.pathway.Access;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.CaseAccessRules;
 import org.candour.pathway.ReviewType;
 import org.candour.rule.Reason;
-import org.candour.wording.CaseEntryWords;
+import org.candour.wording.CaseEntryFormatter;
 
 /**
  * A case as somebody sees it.
@@ -45,20 +45,20 @@ public record CaseView(
     String reference,
     String title,
     Framework framework,
-    History frameworks,
+    FrameworkHistory frameworks,
     Assessment assessment,
-    List<Entry> history,
+    List<JournalEntry> history,
     List<MeetingLink> meetings,
     Map<String, String> names,
-    List<Unseen> unseen,
+    List<HiddenStep> unseen,
     List<Reason> withheld,
     Set<Long> partly,
     Set<Long> answered,
-    List<Theirs> theirs,
-    List<PaperStanding> papers,
-    List<Access.Declaration> toDeclare,
+    List<AssignedTask> theirs,
+    List<PaperStatus> papers,
+    List<CaseAccessRules.Declaration> toDeclare,
     Set<String> limited,
-    Keeping keeping,
+    AccessManagement keeping,
     String tag) {
   public CaseView {
     limited = Set.copyOf(limited);
@@ -67,7 +67,7 @@ public record CaseView(
     withheld = List.copyOf(withheld);
     partly = Set.copyOf(partly);
     answered = Set.copyOf(answered);
-    theirs = WhenRead.orCopy(theirs);
+    theirs = LazyList.orCopy(theirs);
     papers = List.copyOf(papers);
     toDeclare = List.copyOf(toDeclare);
   }
@@ -80,16 +80,16 @@ public record CaseView(
       String title,
       Framework framework,
       Assessment assessment,
-      List<Entry> history,
+      List<JournalEntry> history,
       List<MeetingLink> meetings,
       Map<String, String> names,
-      List<Unseen> unseen,
+      List<HiddenStep> unseen,
       List<Reason> withheld,
       Set<Long> partly,
       Set<Long> answered,
-      List<PaperStanding> papers,
-      List<Access.Declaration> toDeclare,
-      Keeping keeping,
+      List<PaperStatus> papers,
+      List<CaseAccessRules.Declaration> toDeclare,
+      AccessManagement keeping,
       String tag) {
     this(
         caller,
@@ -97,7 +97,7 @@ public record CaseView(
         reference,
         title,
         framework,
-        new History(List.of(framework)),
+        new FrameworkHistory(List.of(framework)),
         assessment,
         history,
         meetings,
@@ -106,7 +106,7 @@ public record CaseView(
         withheld,
         partly,
         answered,
-        List.copyOf(Theirs.all(assessment)),
+        List.copyOf(AssignedTask.all(assessment)),
         papers,
         toDeclare,
         Set.of(),
@@ -127,19 +127,19 @@ public record CaseView(
   /** Returns the date the case was erased at the end of its retention period, if it was. */
   public Optional<LocalDate> erased() {
     return history.stream()
-        .filter(entry -> entry.what() instanceof Happening.RetentionEnded)
+        .filter(entry -> entry.what() instanceof JournalEvent.RetentionEnded)
         .findFirst()
         .map(entry -> entry.stamp().happened().day());
   }
 
   /** Returns whether the offered action is assigned to the viewer. */
   public boolean isTheirs(String review, Offer offer) {
-    return theirs.contains(new Theirs(review, offer.step(), offer.act()));
+    return theirs.contains(new AssignedTask(review, offer.step(), offer.act()));
   }
 
   /** Returns a formatter for the case's entries that shows people by name. */
-  public CaseEntryWords words() {
-    return new CaseEntryWords(
+  public CaseEntryFormatter words() {
+    return new CaseEntryFormatter(
         framework,
         assessment,
         frameworks,
@@ -154,7 +154,7 @@ public record CaseView(
    *     or name an agency's representatives
    * @param waiting the number of pending access requests; 0 if they do not decide them
    */
-  public record Keeping(boolean keeps, int waiting) {}
+  public record AccessManagement(boolean keeps, int waiting) {}
 
   /**
    * A meeting that has this case on its agenda.
@@ -168,6 +168,6 @@ public record CaseView(
       String item,
       String review,
       String step,
-      org.candour.time.When startsAt,
+      org.candour.time.EventTime startsAt,
       Optional<String> closed) {}
 }

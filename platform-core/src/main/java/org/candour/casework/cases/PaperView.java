@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.engine.Engine;
-import org.candour.engine.access.Drawn;
-import org.candour.engine.access.Merged;
-import org.candour.engine.access.PaperStanding;
-import org.candour.engine.progress.ReviewStanding;
+import org.candour.engine.access.MergedTable;
+import org.candour.engine.access.PaperSource;
+import org.candour.engine.access.PaperStatus;
+import org.candour.engine.progress.ReviewStatus;
 
 /**
  * A paper of a case as shown to a user.
@@ -22,10 +22,10 @@ import org.candour.engine.progress.ReviewStanding;
  */
 public record PaperView(
     CaseView view,
-    Optional<PaperStanding> paper,
-    List<Drawn> drawn,
+    Optional<PaperStatus> paper,
+    List<PaperSource> drawn,
     boolean partly,
-    Optional<Merged> merged) {
+    Optional<MergedTable> merged) {
   public PaperView {
     drawn = List.copyOf(drawn);
   }
@@ -36,31 +36,37 @@ public record PaperView(
       return Optional.of(hidden(view, Optional.empty()));
     }
     return view.papers().stream()
-        .filter(one -> one.review().equals(review) && one.paper().id().equals(paper))
+        .filter(
+            paperStatus ->
+                paperStatus.review().equals(review) && paperStatus.paper().id().equals(paper))
         .findFirst()
-        .flatMap(one -> view.assessment().review(review).map(its -> of(view, its, one, now)));
+        .flatMap(
+            paperStatus ->
+                view.assessment()
+                    .review(review)
+                    .map(reviewStatus -> of(view, reviewStatus, paperStatus, now)));
   }
 
   private static PaperView of(
-      CaseView view, ReviewStanding review, PaperStanding its, Instant now) {
-    if (!its.against().isEmpty()) {
-      return hidden(view, Optional.of(its));
+      CaseView view, ReviewStatus review, PaperStatus paperStatus, Instant now) {
+    if (!paperStatus.against().isEmpty()) {
+      return hidden(view, Optional.of(paperStatus));
     }
-    List<Drawn> drawn = Engine.drawn(view.history(), review, its.paper(), now);
+    List<PaperSource> drawn = Engine.paperSources(view.history(), review, paperStatus.paper(), now);
     boolean partly =
-        drawn.stream().anyMatch(one -> view.partly().contains(one.place()))
+        drawn.stream().anyMatch(paperSource -> view.partly().contains(paperSource.place()))
             || view.unseen().stream()
                 .filter(unseen -> unseen.review().equals(review.review()))
-                .anyMatch(unseen -> its.paper().drawnFrom().contains(unseen.step().id()));
+                .anyMatch(unseen -> paperStatus.paper().drawnFrom().contains(unseen.step().id()));
     return new PaperView(
         view,
-        Optional.of(its),
+        Optional.of(paperStatus),
         drawn,
         partly,
-        Engine.merged(view.history(), review, its.paper(), now));
+        Engine.mergedRows(view.history(), review, paperStatus.paper(), now));
   }
 
-  private static PaperView hidden(CaseView view, Optional<PaperStanding> its) {
-    return new PaperView(view, its, List.of(), false, Optional.empty());
+  private static PaperView hidden(CaseView view, Optional<PaperStatus> paperStatus) {
+    return new PaperView(view, paperStatus, List.of(), false, Optional.empty());
   }
 }

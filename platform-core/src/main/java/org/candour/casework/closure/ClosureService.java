@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.people.PartnershipJournal;
-import org.candour.casework.request.Change;
+import org.candour.casework.request.CommandContext;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.PartnershipData;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
-import org.candour.casework.request.Undone;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.request.RollbackException;
 import org.candour.casework.store.ReadKind;
 import org.candour.criteria.Value;
 import org.candour.engine.Engine;
@@ -24,9 +24,9 @@ import org.candour.engine.closure.Closure;
 import org.candour.engine.closure.Closures;
 import org.candour.engine.ruling.Authority;
 import org.candour.engine.ruling.Proposal;
-import org.candour.journal.Happening;
-import org.candour.journal.Subject;
-import org.candour.time.Civil;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
+import org.candour.time.LondonTime;
 import org.candour.time.WorkingCalendar;
 
 /** Previews and records a partnership's office closure days. */
@@ -34,35 +34,36 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
   private static final String REASON = "reason";
 
   /** Returns the non-working days, or empty if the user has no role in the partnership. */
-  public Optional<ClosureView> view(Who who) {
+  public Optional<ClosureView> view(TenantUser who) {
     return queries.read(
         who,
         request ->
             view(
                 request,
-                Engine.closures(own(request).journal().entries()),
+                Engine.closures(partnershipJournal(request).journal().entries()),
                 request.data().calendar()));
   }
 
-  private static PartnershipJournal own(Request request) {
+  private static PartnershipJournal partnershipJournal(RequestContext request) {
     return PartnershipJournal.of(request);
   }
 
-  private static ClosureView view(Request request, Closures closures, WorkingCalendar calendar) {
+  private static ClosureView view(
+      RequestContext request, Closures closures, WorkingCalendar calendar) {
     boolean manages = request.caller().runs();
     return new ClosureView(
-        Civil.dayOf(request.now()),
+        LondonTime.dayOf(request.now()),
         manages ? closures : new Closures(closures.all().stream().filter(Closure::counts).toList()),
         calendar,
         request.data().names(),
         request.person(),
         manages,
-        manages && alone(request));
+        manages && isSoleBusinessUnitMember(request));
   }
 
-  private static boolean alone(Request request) {
+  private static boolean isSoleBusinessUnitMember(RequestContext request) {
     return Authority.at(request.now(), request.data().history(), request.data().appointments())
-        .runners()
+        .businessUnitMembers()
         .equals(Set.of(request.person()));
   }
 
@@ -70,39 +71,46 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
    * Forecasts which deadlines would move if the days were closed, or returns every reason they
    * cannot be.
    */
-  public Outcome<Foretold> foretell(Who who, Command.CloseDays command) {
+  public Outcome<ClosureImpact> forecastImpact(TenantUser who, Command.CloseDays command) {
     try {
       return queries
-          .find(who, ReadKind.CASE, request -> Optional.of(foretold(request, command)))
-          .<Outcome<Foretold>>map(Outcome.Done::new)
+          .find(who, ReadKind.CASE, request -> Optional.of(impact(request, command)))
+          .<Outcome<ClosureImpact>>map(Outcome.Done::new)
           .orElseGet(() -> new Outcome.NotFound<>("partnership"));
-    } catch (Undone refused) {
-      return refused.as();
+    } catch (RollbackException refused) {
+      return refused.outcome();
     }
   }
 
-  private static Foretold foretold(Request request, Command.CloseDays it) {
-    Happening what = new Happening.DaysClosed(it.from(), it.until(), it.name());
-    PartnershipData.Journal journal = own(request).journal();
+  private static ClosureImpact impact(RequestContext request, Command.CloseDays closeDays) {
+    JournalEvent event =
+        new JournalEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
+    PartnershipData.Journal journal = partnershipJournal(request).journal();
     Proposal proposal =
-        new Change(request, Terms.now()).proposal(List.of(what)).notBefore(journal.entries());
-    Subject subject = Subject.ofPartnership(request.partnership().value());
-    Change.admitted(Engine.admit(request.data().peopleFile(subject, journal, false), proposal));
-    Forecast forecast =
-        Forecast.of(request, new WorkedDays(request).closing(it.from(), it.until(), it.name()));
-    return foretold(request, it.from(), it.until(), it.name(), false, forecast);
+        new CommandContext(request, CommandOptions.now())
+            .proposal(List.of(event))
+            .notBefore(journal.entries());
+    JournalSubject subject = JournalSubject.ofPartnership(request.partnership().value());
+    CommandContext.requireAccepted(
+        Engine.validate(request.data().peopleFile(subject, journal, false), proposal));
+    DeadlineForecast forecast =
+        DeadlineForecast.of(
+            request,
+            new CalendarVersionBuilder(request)
+                .closing(closeDays.from(), closeDays.until(), closeDays.name()));
+    return impact(request, closeDays.from(), closeDays.until(), closeDays.name(), false, forecast);
   }
 
-  private static Foretold foretold(
-      Request request,
+  private static ClosureImpact impact(
+      RequestContext request,
       LocalDate from,
       LocalDate until,
       String name,
       boolean opens,
-      Forecast forecast) {
-    boolean passed = from.isBefore(Civil.dayOf(request.now()));
+      DeadlineForecast forecast) {
+    boolean passed = from.isBefore(LondonTime.dayOf(request.now()));
     boolean second = passed || (opens && forecast.clears());
-    return new Foretold(
+    return new ClosureImpact(
         from,
         until,
         name,
@@ -121,43 +129,48 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
    *
    * @param place the sequence number of the closure
    */
-  public Optional<Foretold> foretell(Who who, long place) {
+  public Optional<ClosureImpact> forecastImpact(TenantUser who, long place) {
     return queries.find(
         who,
         ReadKind.CASE,
         request ->
-            Engine.closures(own(request).journal().entries())
+            Engine.closures(partnershipJournal(request).journal().entries())
                 .at(place)
-                .filter(its -> request.caller().runs() && its.state() != Closure.State.OPEN)
-                .map(its -> foretold(request, its)));
+                .filter(closure -> request.caller().runs() && closure.state() != Closure.State.OPEN)
+                .map(closure -> impact(request, closure)));
   }
 
-  private static Foretold foretold(Request request, Closure its) {
-    WorkedDays days = new WorkedDays(request);
-    boolean opens = its.counts();
-    Forecast forecast =
-        Forecast.of(
-            request, opens ? days.opening(its) : days.closing(its.from(), its.until(), its.name()));
-    return foretold(request, its.from(), its.until(), its.name(), opens, forecast);
+  private static ClosureImpact impact(RequestContext request, Closure closure) {
+    CalendarVersionBuilder days = new CalendarVersionBuilder(request);
+    boolean opens = closure.counts();
+    DeadlineForecast forecast =
+        DeadlineForecast.of(
+            request,
+            opens
+                ? days.opening(closure)
+                : days.closing(closure.from(), closure.until(), closure.name()));
+    return impact(request, closure.from(), closure.until(), closure.name(), opens, forecast);
   }
 
   /** Closes days, reopens them or records the second person's approval or refusal. */
-  public Outcome<ClosureView> on(Who who, Command.OnDays command, Terms terms) {
+  public Outcome<ClosureView> execute(
+      TenantUser who, Command.OnDays command, CommandOptions terms) {
     return runner.write(
         who,
         command,
         terms,
         Optional.empty(),
         change -> {
-          PartnershipJournal own = own(change.request());
+          PartnershipJournal own = partnershipJournal(change.request());
           PartnershipData.Journal before = own.journal();
           PartnershipData.Journal after =
               own.append(
                   before,
-                  change.proposal(List.of(happening(change.request(), command, before))),
+                  change.proposal(List.of(toEvent(change.request(), command, before))),
                   false,
                   change.caller().framework());
-          WorkingCalendar calendar = new WorkedDays(change.request()).follow(before, after);
+          WorkingCalendar calendar =
+              new CalendarVersionBuilder(change.request()).applyChanges(before, after);
           return new CommandRunner.Written<>(
               view(change.request(), Engine.closures(after.entries()), calendar), "days");
         },
@@ -167,22 +180,28 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
                 .orElseGet(() -> new Outcome.NotFound<>("partnership")));
   }
 
-  private static Happening happening(
-      Request request, Command.OnDays command, PartnershipData.Journal journal) {
-    if (command instanceof Command.CloseDays it) {
-      return new Happening.DaysClosed(it.from(), it.until(), it.name());
+  private static JournalEvent toEvent(
+      RequestContext request, Command.OnDays command, PartnershipData.Journal journal) {
+    if (command instanceof Command.CloseDays closeDays) {
+      return new JournalEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
     }
-    if (command instanceof Command.OpenDays it) {
+    if (command instanceof Command.OpenDays openDays) {
       boolean clears =
           Engine.closures(journal.entries())
-              .at(it.place())
-              .filter(its -> request.caller().runs() && its.counts())
-              .map(its -> Forecast.of(request, new WorkedDays(request).opening(its)).clears())
+              .at(openDays.place())
+              .filter(closure -> request.caller().runs() && closure.counts())
+              .map(
+                  closure ->
+                      DeadlineForecast.of(
+                              request, new CalendarVersionBuilder(request).opening(closure))
+                          .clears())
               .orElse(false);
-      return new Happening.DaysOpened(it.place(), clears, reason(Optional.of(it.reason())));
+      return new JournalEvent.DaysOpened(
+          openDays.place(), clears, reason(Optional.of(openDays.reason())));
     }
-    Command.AnswerDays it = (Command.AnswerDays) command;
-    return new Happening.DaysAnswered(it.place(), it.agrees(), reason(it.reason()));
+    Command.AnswerDays answerDays = (Command.AnswerDays) command;
+    return new JournalEvent.DaysAnswered(
+        answerDays.place(), answerDays.agrees(), reason(answerDays.reason()));
   }
 
   private static Map<String, Value> reason(Optional<String> reason) {

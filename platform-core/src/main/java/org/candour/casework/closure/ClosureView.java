@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.candour.engine.closure.Closure;
 import org.candour.engine.closure.Closures;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Skipped;
+import org.candour.time.SkippedDay;
 import org.candour.time.WorkingCalendar;
 
 /**
@@ -35,16 +35,16 @@ public record ClosureView(
   }
 
   /** Returns the bank holidays from {@code from} inclusive to {@code until} exclusive, in order. */
-  public List<Skipped> holidays(LocalDate from, LocalDate until) {
+  public List<SkippedDay> holidays(LocalDate from, LocalDate until) {
     return calendar.closedBetween(from, until).stream()
-        .filter(day -> !day.why().startsWith(WorkedDays.CLOSED))
+        .filter(day -> !day.why().startsWith(CalendarVersionBuilder.CLOSED))
         .toList();
   }
 
   /**
    * Returns whether the viewer made the pending request and so needs a second person's approval.
    */
-  public boolean isTheirs(Closure closure) {
+  public boolean isRequestedByViewer(Closure closure) {
     return closure.asked().filter(e -> e.stamp().by().person().equals(person)).isPresent();
   }
 }

@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.body.AttendanceClass;
-import org.candour.body.Mode;
-import org.candour.body.appointment.Covering;
+import org.candour.body.MeetingMode;
+import org.candour.body.appointment.CoverPeriod;
 import org.candour.body.appointment.Holding;
 import org.candour.criteria.Value;
 import org.candour.engine.scrutiny.SamplingFrame;
-import org.candour.journal.Happening.ActionReported;
-import org.candour.journal.Happening.Agreed;
-import org.candour.journal.Happening.AnswerAgreed;
-import org.candour.journal.Happening.AppointmentEnded;
-import org.candour.journal.Happening.RecordAnswered;
-import org.candour.journal.Happening.ScrutinyNoted.Note;
+import org.candour.journal.JournalEvent.ActionReported;
+import org.candour.journal.JournalEvent.Agreed;
+import org.candour.journal.JournalEvent.AnswerAgreed;
+import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.journal.JournalEvent.RecordAnswered;
+import org.candour.journal.JournalEvent.ScrutinyNoted.Note;
 import org.candour.quorum.vote.Vote;
 import org.candour.tenancy.PersonId;
-import org.candour.time.When;
+import org.candour.time.EventTime;
 
 /**
  * A request to change state, such as that of a case or a meeting. It refers to steps, options and
@@ -35,7 +35,7 @@ public sealed interface Command {
    * Returns whether the command needs optimistic locking, so that two users cannot decide without
    * seeing each other's change.
    */
-  default boolean restsOnView() {
+  default boolean requiresVersionCheck() {
     return Set.of(
             Decide.class,
             Endorse.class,
@@ -68,7 +68,7 @@ public sealed interface Command {
       implements Command {}
 
   /** Calls a meeting of a body. */
-  record CallMeeting(String body, When startsAt, Mode mode) implements Command {}
+  record CallMeeting(String body, EventTime startsAt, MeetingMode mode) implements Command {}
 
   /** Opens another review in a case and records any new facts. */
   record OpenReview(
@@ -163,7 +163,7 @@ public sealed interface Command {
       implements OnCase {}
 
   /** Sets the planned date of a step. */
-  record PlanDay(String review, String step, When on) implements OnCase {}
+  record PlanDay(String review, String step, EventTime on) implements OnCase {}
 
   /** Extends the time limit set by the given rule. */
   record Extend(String review, String step, String rule, LocalDate until, String reason)
@@ -379,17 +379,22 @@ public sealed interface Command {
      * Converts an access decision into the member's agreement to it, for requests that a body
      * decides.
      */
-    public static OnAccess forTheirPart(OnAccess its) {
-      if (its instanceof GiveAccess it) {
-        return new AgreeOnAccess(it.person(), AnswerAgreed.Reply.GIVE, Optional.of(it.until()), "");
-      }
-      if (its instanceof RefuseAccess it) {
+    public static OnAccess asMemberAgreement(OnAccess onAccess) {
+      if (onAccess instanceof GiveAccess giveAccess) {
         return new AgreeOnAccess(
-            it.person(), AnswerAgreed.Reply.REFUSE, Optional.empty(), it.reason());
+            giveAccess.person(), AnswerAgreed.Reply.GIVE, Optional.of(giveAccess.until()), "");
       }
-      return its instanceof EndAccess it
-          ? new AgreeOnAccess(it.person(), AnswerAgreed.Reply.END, Optional.empty(), it.reason())
-          : its;
+      if (onAccess instanceof RefuseAccess refuseAccess) {
+        return new AgreeOnAccess(
+            refuseAccess.person(),
+            AnswerAgreed.Reply.REFUSE,
+            Optional.empty(),
+            refuseAccess.reason());
+      }
+      return onAccess instanceof EndAccess endAccess
+          ? new AgreeOnAccess(
+              endAccess.person(), AnswerAgreed.Reply.END, Optional.empty(), endAccess.reason())
+          : onAccess;
     }
   }
 
@@ -407,7 +412,7 @@ public sealed interface Command {
   record Declare(PersonId person, Set<String> declarations) implements OnAccess {}
 
   /** Reschedules the meeting. */
-  record MoveMeeting(When startsAt) implements OnMeeting {}
+  record MoveMeeting(EventTime startsAt) implements OnMeeting {}
 
   /** Cancels the meeting. */
   record CallOffMeeting(String reason) implements OnMeeting {}
@@ -449,7 +454,7 @@ public sealed interface Command {
 
   record ListItem(String reference, String review, String step) implements OnMeeting {}
 
-  record Arrive(PersonId person, AttendanceClass as, Mode mode, Optional<String> seat)
+  record Arrive(PersonId person, AttendanceClass as, MeetingMode mode, Optional<String> seat)
       implements OnMeeting {}
 
   record Depart(PersonId person) implements OnMeeting {}
@@ -540,7 +545,7 @@ public sealed interface Command {
    * Sets a person's contact details and cover. Omitted values are cleared. Users may set their own,
    * and the business unit anyone's.
    */
-  record SayHowToReach(PersonId person, Optional<String> telephone, Optional<Covering> cover)
+  record SayHowToReach(PersonId person, Optional<String> telephone, Optional<CoverPeriod> cover)
       implements OnPeople {}
 
   /** A command on email notifications. */

@@ -3,9 +3,9 @@ package org.candour.casework.erasure;
 import java.util.List;
 import java.util.function.Function;
 import org.candour.casework.journal.DraftRedaction;
-import org.candour.casework.request.Request;
+import org.candour.casework.request.RequestContext;
 import org.candour.casework.store.ErasureRepository;
-import org.candour.journal.Entry;
+import org.candour.journal.JournalEntry;
 
 /**
  * What an erasure changes besides the chosen items. It holds counts only, because drafts and notes
@@ -21,7 +21,7 @@ public record ErasureImpact(
   public record Drafts(int deleted, int redacted, int kept) {}
 
   /** The impact of erasing single values. */
-  static ErasureImpact ofValues(Request request, String subject, DraftRedaction redaction) {
+  static ErasureImpact ofValues(RequestContext request, String subject, DraftRedaction redaction) {
     return of(
         request,
         subject,
@@ -31,14 +31,15 @@ public record ErasureImpact(
   }
 
   /** The impact of erasing a whole record, which for a case deletes its drafts. */
-  public static ErasureImpact ofRecord(Request request, String subject, List<Entry> journal) {
+  public static ErasureImpact ofRecord(
+      RequestContext request, String subject, List<JournalEntry> journal) {
     DraftRedaction drafts =
         new DraftRedaction(request.partnership(), request.tx(), subject, journal, List.of());
     return of(request, subject, kind -> new Drafts(drafts.total(kind), 0, 0));
   }
 
   private static ErasureImpact of(
-      Request request, String subject, Function<DraftRedaction.Kind, Drafts> count) {
+      RequestContext request, String subject, Function<DraftRedaction.Kind, Drafts> count) {
     ErasureRepository repository = request.tx().erasures();
     return new ErasureImpact(
         count.apply(DraftRedaction.Kind.DRAFT_RETURN),

@@ -6,47 +6,48 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.journal.DraftRedaction;
-import org.candour.casework.journal.ErasedValues;
+import org.candour.casework.journal.PersonalValueEraser;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
-import org.candour.casework.request.Undone;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.request.RollbackException;
 import org.candour.casework.store.ReadKind;
-import org.candour.journal.Happening.Erasure;
+import org.candour.journal.JournalEvent.Erasure;
 import org.candour.rule.Reason;
 
 /** Lists, previews and erases stored data. Only the business unit finds anything here. */
 public record ErasureService(CommandRunner runner, QueryRunner queries) {
 
   /** Everything that can be erased in a scope. */
-  public Optional<StoredData> list(Who who, ErasureScope scope) {
+  public Optional<StoredData> list(TenantUser who, ErasureScope scope) {
     return read(who, scope, (request, inventory) -> inventory.view());
   }
 
   /** What else erasing these items would change. Unknown ids are ignored. */
-  public Optional<ErasureImpact> preview(Who who, ErasureScope scope, Set<String> items) {
+  public Optional<ErasureImpact> preview(TenantUser who, ErasureScope scope, Set<String> items) {
     return read(
         who, scope, (request, inventory) -> impact(request, inventory, inventory.select(items)));
   }
 
   /** The same for answers that are named by their entry and field. */
-  public Optional<ErasureImpact> preview(Who who, ErasureScope scope, Command.Erase command) {
+  public Optional<ErasureImpact> preview(
+      TenantUser who, ErasureScope scope, Command.Erase command) {
     return read(
         who,
         scope,
         (request, inventory) -> {
-          List<Erasure> values = ErasedValues.what(command, inventory.journal()).erased();
+          List<Erasure> values = PersonalValueEraser.toEvent(command, inventory.journal()).erased();
           return ErasureImpact.ofValues(
               request, inventory.subject(), redaction(request, inventory, values));
         });
   }
 
   private static ErasureImpact impact(
-      Request request, Inventory inventory, List<Inventory.Target> chosen) {
+      RequestContext request, Inventory inventory, List<Inventory.Target> chosen) {
     List<Erasure> values = new ArrayList<>();
     List<Object> erasedDrafts = new ArrayList<>();
     for (Inventory.Target target : chosen) {
@@ -66,14 +67,14 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static DraftRedaction redaction(
-      Request request, Inventory inventory, List<Erasure> values) {
+      RequestContext request, Inventory inventory, List<Erasure> values) {
     return new DraftRedaction(
         request.partnership(), request.tx(), inventory.subject(), inventory.journal(), values);
   }
 
   /** Erases all of the items or none. Returns what is left. */
   public Outcome<StoredData> erase(
-      Who who, ErasureScope scope, Command.EraseItems command, Terms terms) {
+      TenantUser who, ErasureScope scope, Command.EraseItems command, CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -85,7 +86,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
             Reason missing =
                 Reason.integrity(
                     "items", "Select items that are still stored. Nothing was erased.");
-            throw new Undone(new Outcome.Refused<>(List.of(missing)));
+            throw new RollbackException(new Outcome.Refused<>(List.of(missing)));
           }
           new ItemEraser(change, scope).erase(chosen, command.reason());
           return new CommandRunner.Written<>(
@@ -114,7 +115,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
   }
 
   private <T> Optional<T> read(
-      Who who, ErasureScope scope, BiFunction<Request, Inventory, T> query) {
+      TenantUser who, ErasureScope scope, BiFunction<RequestContext, Inventory, T> query) {
     if (scope instanceof ErasureScope.Case record) {
       return queries.ofCase(
           who,
@@ -130,12 +131,13 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
         request -> inventory(request, scope).map(inventory -> query.apply(request, inventory)));
   }
 
-  private static Inventory require(Request request, ErasureScope scope) {
+  private static Inventory require(RequestContext request, ErasureScope scope) {
     String missing = scope instanceof ErasureScope.Case ? "case" : "record";
-    return inventory(request, scope).orElseThrow(() -> new Undone(new Outcome.NotFound<>(missing)));
+    return inventory(request, scope)
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>(missing)));
   }
 
-  private static Optional<Inventory> inventory(Request request, ErasureScope scope) {
+  private static Optional<Inventory> inventory(RequestContext request, ErasureScope scope) {
     if (!request.caller().runs()) {
       return Optional.empty();
     }

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.casework.store.notes.OwnNoteRow;
-import org.candour.casework.store.returns.ReturnOf;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.Erasure;
-import org.candour.journal.Subject;
+import org.candour.casework.store.returns.ReturnKey;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.Erasure;
+import org.candour.journal.JournalSubject;
 
 /**
  * The stored items of one scope, with the data behind each.
@@ -16,7 +16,7 @@ import org.candour.journal.Subject;
  * @param subject the id of the scope's main journal
  * @param journal that journal's entries
  */
-record Inventory(String title, String subject, List<Entry> journal, List<Target> targets) {
+record Inventory(String title, String subject, List<JournalEntry> journal, List<Target> targets) {
 
   /** An item and the data that erasing it removes. */
   sealed interface Target {
@@ -24,14 +24,15 @@ record Inventory(String title, String subject, List<Entry> journal, List<Target>
   }
 
   /** Personal values of one journal entry. */
-  record Values(StoredData.Item item, Subject journal, List<Erasure> values) implements Target {}
+  record Values(StoredData.Item item, JournalSubject journal, List<Erasure> values)
+      implements Target {}
 
   /**
    * An agency's draft return.
    *
    * @param noticeField the text question that tells the agency of the erasure
    */
-  record DraftReturn(StoredData.Item item, ReturnOf draft, Optional<String> noticeField)
+  record DraftReturn(StoredData.Item item, ReturnKey draft, Optional<String> noticeField)
       implements Target {}
 
   /** All private notes on a case. Listing them one by one would reveal who keeps notes. */

@@ -12,58 +12,58 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.candour.casework.cases.CaseView;
-import org.candour.casework.cases.CaseViews;
+import org.candour.casework.cases.CaseViewBuilder;
 import org.candour.casework.command.StoredNames;
 import org.candour.casework.journal.JournalFormat;
 import org.candour.casework.journal.Redactor;
 import org.candour.casework.people.PartnershipJournal;
-import org.candour.casework.request.Request;
+import org.candour.casework.request.RequestContext;
 import org.candour.casework.store.Ids;
 import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.casework.store.notes.OwnNoteRow;
-import org.candour.casework.store.returns.HalfReturns;
-import org.candour.casework.store.returns.ReturnOf;
-import org.candour.casework.store.returns.WordRow;
+import org.candour.casework.store.returns.DraftReturnRepository;
+import org.candour.casework.store.returns.ReturnApprovalRow;
+import org.candour.casework.store.returns.ReturnKey;
 import org.candour.criteria.Value;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.retention.MeetingRecords;
-import org.candour.engine.retention.RetentionStanding;
-import org.candour.form.Ask;
+import org.candour.engine.retention.RetentionStatus;
 import org.candour.form.Field;
 import org.candour.form.FieldKind;
+import org.candour.form.PathwayQuestion;
 import org.candour.journal.AttachedFile;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.Erasure;
-import org.candour.journal.Subject;
-import org.candour.pathway.StandingDuty;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Erasure;
+import org.candour.journal.JournalSubject;
+import org.candour.pathway.RecurringDuty;
 import org.candour.pathway.Step;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
-import org.candour.wording.CaseEntryWords;
+import org.candour.time.LondonTime;
+import org.candour.wording.CaseEntryFormatter;
 import org.candour.wording.FrameworkNames;
-import org.candour.wording.PeopleEntryWords;
+import org.candour.wording.PartnershipEntryFormatter;
 
 /**
  * Lists what is stored in a scope. It walks the journals' personal values and not a list of entry
  * kinds, so a new kind of entry can be erased without a change here.
  */
-record InventoryBuilder(Request request) {
-  private static final Octets MARKER = Octets.utf8(Redactor.MARKER);
+record InventoryBuilder(RequestContext request) {
+  private static final ByteString MARKER = ByteString.utf8(Redactor.MARKER);
 
-  Inventory ofCase(Request.Opened opened) {
-    CaseView view = new CaseViews(request).ofCase(opened, Optional.empty());
-    Map<Long, Entry> visible =
-        view.history().stream().collect(Collectors.toMap(Entry::place, entry -> entry));
-    CaseEntryWords words = view.words();
+  Inventory ofCase(RequestContext.OpenedCase opened) {
+    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    Map<Long, JournalEntry> visible =
+        view.history().stream().collect(Collectors.toMap(JournalEntry::place, entry -> entry));
+    CaseEntryFormatter words = view.words();
     List<Inventory.Target> targets = new ArrayList<>();
-    for (Entry entry : opened.journal().entries()) {
-      List<Erasure> hidden = new ArrayList<>(RetentionStanding.personal(entry));
-      Entry shown = visible.get(entry.place());
+    for (JournalEntry entry : opened.journal().entries()) {
+      List<Erasure> hidden = new ArrayList<>(RetentionStatus.personal(entry));
+      JournalEntry shown = visible.get(entry.place());
       if (shown != null && !hidden.isEmpty()) {
-        List<Erasure> readable = RetentionStanding.personal(shown);
+        List<Erasure> readable = RetentionStatus.personal(shown);
         hidden.removeAll(readable);
         Map<String, String> labels =
             words.fields(shown).stream().collect(Collectors.toMap(Field::id, Field::label));
@@ -75,14 +75,14 @@ record InventoryBuilder(Request request) {
       }
       if (!hidden.isEmpty()) {
         String label =
-            entry.what().attaches().isPresent()
+            entry.what().attachedFile().isPresent()
                 ? "A file that you cannot see"
                 : "Answers that you cannot see";
         targets.add(target(entry, hidden, label, true));
       }
     }
     String caseId = opened.row().id();
-    for (ReturnOf draft : request.tx().erasures().draftReturns(request.partnership(), caseId)) {
+    for (ReturnKey draft : request.tx().erasures().draftReturns(request.partnership(), caseId)) {
       draftReturn(draft, opened).ifPresent(targets::add);
     }
     privateNotes(caseId).ifPresent(targets::add);
@@ -90,14 +90,18 @@ record InventoryBuilder(Request request) {
         "Case " + opened.row().reference(), caseId, opened.journal().entries(), targets);
   }
 
-  private Optional<Inventory.Target> draftReturn(ReturnOf draft, Request.Opened opened) {
-    Octets erased = Octets.of(JournalFormat.writeValue(new Value.Text(Redactor.MARKER)));
-    HalfReturns returns = request.tx().halfReturns();
+  private Optional<Inventory.Target> draftReturn(
+      ReturnKey draft, RequestContext.OpenedCase opened) {
+    ByteString erased = ByteString.of(JournalFormat.writeValue(new Value.Text(Redactor.MARKER)));
+    DraftReturnRepository returns = request.tx().draftReturns();
     boolean hasAnswers =
         returns.of(request.partnership(), draft).stream()
             .anyMatch(row -> !row.content().equals(erased));
     if (!hasAnswers
-        && returns.word(request.partnership(), draft).flatMap(WordRow::handedBack).isEmpty()) {
+        && returns
+            .findApproval(request.partnership(), draft)
+            .flatMap(ReturnApprovalRow::handedBack)
+            .isEmpty()) {
       return Optional.empty();
     }
     Optional<Step> step =
@@ -108,7 +112,7 @@ record InventoryBuilder(Request request) {
     Optional<String> noticeField =
         step.stream()
             .flatMap(found -> found.asks().stream())
-            .map(Ask::field)
+            .map(PathwayQuestion::field)
             .filter(field -> field.kind() == FieldKind.NARRATIVE || field.kind() == FieldKind.TEXT)
             .map(Field::id)
             .findFirst();
@@ -146,30 +150,31 @@ record InventoryBuilder(Request request) {
 
   /** Leaves out whatever belongs to a case that the caller has no access to. */
   Optional<Inventory> ofMeeting(String body, String meeting) {
-    List<Entry> journal = bodyJournal(body);
-    List<Entry> entries = MeetingRecords.in(journal).get(meeting);
+    List<JournalEntry> journal = bodyJournal(body);
+    List<JournalEntry> entries = MeetingRecords.in(journal).get(meeting);
     if (entries == null) {
       return Optional.empty();
     }
     Map<String, String> caseByItem = new HashMap<>();
-    for (Entry entry : entries) {
-      if (entry.what() instanceof Happening.ItemListed item) {
+    for (JournalEntry entry : entries) {
+      if (entry.what() instanceof JournalEvent.ItemListed item) {
         caseByItem.put(item.item(), item.caseId());
       }
     }
     List<Inventory.Target> targets = new ArrayList<>();
-    for (Entry entry : entries) {
+    for (JournalEntry entry : entries) {
       List<Erasure> accessible =
-          RetentionStanding.personal(entry).stream()
+          RetentionStatus.personal(entry).stream()
               .filter(
-                  value -> MeetingRecords.casesOf(value, entries).stream().allMatch(request::opens))
+                  value ->
+                      MeetingRecords.casesOf(value, entries).stream().allMatch(request::hasAccess))
               .toList();
       targets.addAll(
           values(entry, accessible, field -> meetingLabel(entry.what(), field, caseByItem)));
     }
     for (MinutesTextRow row : request.tx().minutes().of(request.partnership(), body, meeting)) {
       Optional<String> caseId = Optional.ofNullable(caseByItem.get(row.part()));
-      if (caseId.map(request::opens).orElse(true)
+      if (caseId.map(request::hasAccess).orElse(true)
           && row.content().length() > 0
           && !row.content().equals(MARKER)) {
         StoredData.Item item =
@@ -177,7 +182,7 @@ record InventoryBuilder(Request request) {
                 "minutes." + row.part(),
                 Optional.empty(),
                 "Draft minutes: " + partName(row.part(), caseByItem),
-                "Saved by " + name(row.person()) + ", " + Civil.words(row.at()),
+                "Saved by " + name(row.person()) + ", " + LondonTime.format(row.at()),
                 false);
         targets.add(new Inventory.DraftMinutes(item, row, caseId));
       }
@@ -187,28 +192,28 @@ record InventoryBuilder(Request request) {
             .tx()
             .meetings()
             .find(request.partnership(), body, meeting)
-            .map(row -> ", " + Civil.words(Civil.dayOf(row.startsAt())))
+            .map(row -> ", " + LondonTime.format(LondonTime.dayOf(row.startsAt())))
             .orElse("");
     return Optional.of(
         new Inventory(request.bodyName(body) + day, Ids.ofBody(body), journal, targets));
   }
 
-  private String meetingLabel(Happening event, String field, Map<String, String> caseByItem) {
-    if (event instanceof Happening.MinutesSent) {
+  private String meetingLabel(JournalEvent event, String field, Map<String, String> caseByItem) {
+    if (event instanceof JournalEvent.MinutesSent) {
       return "Minutes sent to the chair: " + partName(field, caseByItem);
     }
-    if (event instanceof Happening.MinutesAnswered) {
+    if (event instanceof JournalEvent.MinutesAnswered) {
       return "The chair’s comment on the minutes";
     }
     return bodyLabel(event, field);
   }
 
-  private String bodyLabel(Happening event, String field) {
-    if (event instanceof Happening.DutyDone done) {
-      StandingDuty duty = request.caller().framework().duties().get(done.duty());
+  private String bodyLabel(JournalEvent event, String field) {
+    if (event instanceof JournalEvent.DutyDone done) {
+      RecurringDuty duty = request.caller().framework().duties().get(done.duty());
       return (duty == null ? humanise(done.duty()) : duty.name()) + ": " + fieldName(field);
     }
-    if (event instanceof Happening.ValuesErased) {
+    if (event instanceof JournalEvent.ValuesErased) {
       return "Reason for an erasure";
     }
     return humanise(StoredNames.of(event.getClass())) + ": " + fieldName(field);
@@ -223,19 +228,19 @@ record InventoryBuilder(Request request) {
 
   /** The partnership's own journal, and the entries of bodies that belong to no meeting. */
   Inventory ofPartnership() {
-    List<Entry> journal = PartnershipJournal.of(request).journal().entries();
-    PeopleEntryWords words =
-        new PeopleEntryWords(
+    List<JournalEntry> journal = PartnershipJournal.of(request).journal().entries();
+    PartnershipEntryFormatter words =
+        new PartnershipEntryFormatter(
             request.caller().framework(),
             Engine.roster(journal, Instant.MAX),
             request.data().names(),
             journal);
     List<Inventory.Target> targets = new ArrayList<>();
-    for (Entry entry : journal) {
+    for (JournalEntry entry : journal) {
       targets.addAll(
           values(
               entry,
-              RetentionStanding.personal(entry),
+              RetentionStatus.personal(entry),
               field -> words.title(entry) + ": " + words.label(field)));
     }
     Set<String> bodies = new TreeSet<>(Set.of(BodyFile.NO_BODY));
@@ -245,19 +250,17 @@ record InventoryBuilder(Request request) {
         .versions()
         .forEach(version -> bodies.addAll(version.bodies().keySet()));
     for (String body : bodies) {
-      List<Entry> entries = bodyJournal(body);
+      List<JournalEntry> entries = bodyJournal(body);
       Set<Long> ofMeetings =
           MeetingRecords.in(entries).values().stream()
               .flatMap(List::stream)
-              .map(Entry::place)
+              .map(JournalEntry::place)
               .collect(Collectors.toSet());
-      for (Entry entry : entries) {
+      for (JournalEntry entry : entries) {
         if (!ofMeetings.contains(entry.place())) {
           targets.addAll(
               values(
-                  entry,
-                  RetentionStanding.personal(entry),
-                  field -> bodyLabel(entry.what(), field)));
+                  entry, RetentionStatus.personal(entry), field -> bodyLabel(entry.what(), field)));
         }
       }
     }
@@ -268,17 +271,17 @@ record InventoryBuilder(Request request) {
         targets);
   }
 
-  private List<Entry> bodyJournal(String body) {
-    return request.data().journal(Subject.ofBody(body), Ids.ofBody(body)).entries();
+  private List<JournalEntry> bodyJournal(String body) {
+    return request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
   }
 
   /** One item for each value, except that the name and hash of a file are one item. */
   private List<Inventory.Target> values(
-      Entry entry, List<Erasure> values, UnaryOperator<String> label) {
+      JournalEntry entry, List<Erasure> values, UnaryOperator<String> label) {
     List<Inventory.Target> targets = new ArrayList<>();
     List<Erasure> file = new ArrayList<>();
     for (Erasure value : values) {
-      if (entry.what().attaches().isPresent()
+      if (entry.what().attachedFile().isPresent()
           && Set.of(AttachedFile.NAME, AttachedFile.HASH).contains(value.field())) {
         file.add(value);
       } else {
@@ -291,14 +294,15 @@ record InventoryBuilder(Request request) {
     return targets;
   }
 
-  private Inventory.Target target(Entry entry, List<Erasure> values, String label, boolean hidden) {
+  private Inventory.Target target(
+      JournalEntry entry, List<Erasure> values, String label, boolean hidden) {
     String detail =
         "Entry "
             + entry.place()
             + ", recorded by "
             + name(entry.stamp().by().person())
             + ", "
-            + Civil.words(entry.stamp().recorded());
+            + LondonTime.format(entry.stamp().recorded());
     return new Inventory.Values(
         new StoredData.Item(
             values.get(0).value(), Optional.of(entry.place()), label, detail, hidden),

@@ -7,37 +7,37 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import javax.crypto.SecretKey;
 import org.candour.casework.secret.PartnershipKeys;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 
 /**
  * Derives the per-partnership keys that wrap each file's key. They come from one master secret held
  * outside the database.
  */
-public record FileKeys(Octets secret) {
+public record FileKeys(ByteString secret) {
   /** The minimum length of the secret, in bytes. */
-  public static final int SHORTEST = 32;
+  public static final int MIN_SECRET_LENGTH = 32;
 
   public FileKeys {
-    if (secret.length() < SHORTEST) {
+    if (secret.length() < MIN_SECRET_LENGTH) {
       throw new IllegalArgumentException("the secret for files is too short");
     }
   }
 
   /** Loads the Base64-encoded secret from a file. */
   public static FileKeys read(Path file) throws IOException {
-    return new FileKeys(Octets.of(Base64.getMimeDecoder().decode(Files.readAllBytes(file))));
+    return new FileKeys(ByteString.of(Base64.getMimeDecoder().decode(Files.readAllBytes(file))));
   }
 
   /** Returns a partnership's key. */
-  public SecretKey of(PartnershipId p) {
-    return new PartnershipKeys(secret).of(p, "files");
+  public SecretKey of(PartnershipId partnership) {
+    return new PartnershipKeys(secret).of(partnership, "files");
   }
 
   /** Returns whether these keys can unwrap a file's stored key. */
-  public boolean opens(PartnershipId p, String file, Octets sealedKey) {
+  public boolean canUnwrap(PartnershipId partnership, String file, ByteString sealedKey) {
     try {
-      FileSeal.of(file, sealedKey, of(p));
+      FileCipher.of(file, sealedKey, of(partnership));
       return true;
     } catch (GeneralSecurityException e) {
       return false;

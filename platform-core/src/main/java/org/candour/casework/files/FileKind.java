@@ -34,29 +34,29 @@ public enum FileKind {
   TEXT("text/plain", "", "txt", "csv");
 
   /** The accepted types, as listed to users. */
-  static final String TAKEN =
+  static final String ACCEPTED_TYPES =
       "PDF, Word, Excel, PowerPoint, OpenDocument, pictures (JPEG, PNG, GIF, TIFF, HEIC), e-mails"
           + " and plain text";
 
   private static final String END_OF_ZIP = "PK\5\6";
   private static final String ZIP = "PK\3\4";
-  private static final String OLD = "\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1";
+  private static final String OLE_MAGIC = "\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1";
 
   /**
    * The stream name that marks a password-protected OOXML file, which uses the legacy OLE
    * container.
    */
-  private static final String LOCKED_OFFICE = wide("EncryptedPackage");
+  private static final String LOCKED_OFFICE = utf16("EncryptedPackage");
 
   /**
    * Stream names found only in readable OLE files: Outlook messages and legacy Office documents.
    */
-  private static final List<String> OPENS =
+  private static final List<String> READABLE_STREAMS =
       List.of(
-          wide("__properties_version1.0"),
-          wide("WordDocument"),
-          wide("Workbook"),
-          wide("PowerPoint Document"));
+          utf16("__properties_version1.0"),
+          utf16("WordDocument"),
+          utf16("Workbook"),
+          utf16("PowerPoint Document"));
 
   private final String type;
   private final String end;
@@ -76,20 +76,20 @@ public enum FileKind {
    * Returns whether the final bytes contain the type's end marker, showing that the file is
    * complete.
    */
-  boolean ends(byte[] last) {
+  boolean hasEndMarker(byte[] last) {
     return end.isEmpty() || new String(last, StandardCharsets.ISO_8859_1).contains(end);
   }
 
-  private List<String> endings() {
+  private List<String> extensions() {
     return List.of(endings.split(" ", -1));
   }
 
   /** Returns the name with an extension that matches the detected type. */
-  String named(String name) {
-    return endings().contains(ending(name)) ? name : name + "." + endings().get(0);
+  String withExtension(String name) {
+    return extensions().contains(extension(name)) ? name : name + "." + extensions().get(0);
   }
 
-  private static String ending(String name) {
+  private static String extension(String name) {
     return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
   }
 
@@ -104,14 +104,14 @@ public enum FileKind {
    * Returns whether a chunk of an OLE file shows that it is readable. Any encryption marker then
    * belongs to an embedded file, such as an email attachment.
    */
-  boolean opens(byte[] piece, int length) {
+  boolean isReadable(byte[] piece, int length) {
     return this == OLD_OFFICE
-        && OPENS.stream()
+        && READABLE_STREAMS.stream()
             .anyMatch(new String(piece, 0, length, StandardCharsets.ISO_8859_1)::contains);
   }
 
   /** Encodes a name as UTF-16LE, as OLE files do. */
-  private static String wide(String name) {
+  private static String utf16(String name) {
     return new String(name.getBytes(StandardCharsets.UTF_16LE), StandardCharsets.ISO_8859_1);
   }
 
@@ -119,13 +119,13 @@ public enum FileKind {
   public static Optional<FileKind> of(byte[] start, int length, String name) {
     String begins = new String(start, 0, length, StandardCharsets.ISO_8859_1);
     if (begins.startsWith(ZIP)) {
-      return packed(begins);
+      return detectZipFormat(begins);
     }
-    if (begins.startsWith(OLD)) {
+    if (begins.startsWith(OLE_MAGIC)) {
       return Optional.of(OLD_OFFICE);
     }
     return Arrays.stream(values())
-        .filter(kind -> kind.begins(begins))
+        .filter(kind -> kind.matchesMagic(begins))
         .findFirst()
         .or(() -> text(start, length, name));
   }
@@ -133,10 +133,10 @@ public enum FileKind {
   /** Returns whether the bytes start a password-protected Office file. */
   public static boolean isLocked(byte[] start, int length) {
     String begins = new String(start, 0, length, StandardCharsets.ISO_8859_1);
-    return begins.startsWith(OLD) && begins.contains(LOCKED_OFFICE);
+    return begins.startsWith(OLE_MAGIC) && begins.contains(LOCKED_OFFICE);
   }
 
-  private boolean begins(String start) {
+  private boolean matchesMagic(String start) {
     return switch (this) {
       case PDF -> start.substring(0, Math.min(start.length(), 1024)).contains("%PDF-");
       case JPEG -> start.startsWith("\u00ff\u00d8\u00ff");
@@ -150,7 +150,7 @@ public enum FileKind {
   }
 
   /** Distinguishes the ZIP-based office formats by their entries. */
-  private static Optional<FileKind> packed(String start) {
+  private static Optional<FileKind> detectZipFormat(String start) {
     if (start.contains("mimetypeapplication/vnd.oasis.opendocument.text")) {
       return Optional.of(ODT);
     }
@@ -177,6 +177,6 @@ public enum FileKind {
         return Optional.empty();
       }
     }
-    return Optional.of(MAIL.endings().contains(ending(name)) ? MAIL : TEXT);
+    return Optional.of(MAIL.extensions().contains(extension(name)) ? MAIL : TEXT);
   }
 }

@@ -8,7 +8,7 @@ public final class FileSize {
   private FileSize() {}
 
   /** Formats a size, such as "312 KB", "4.1 MB" or "100 MB". */
-  public static String words(long bytes) {
+  public static String format(long bytes) {
     if (bytes < MEGABYTE) {
       return Math.max(1, Math.round((double) bytes / KILOBYTE)) + " KB";
     }

@@ -13,9 +13,9 @@ import org.candour.casework.store.files.FileRow;
 import org.candour.criteria.Value;
 import org.candour.engine.ruling.KnownEntry;
 import org.candour.journal.AttachedFile;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.FileAttached;
-import org.candour.journal.StepOf;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.FileAttached;
+import org.candour.journal.ReviewStepKey;
 
 /**
  * A file as shown to a user who may open it.
@@ -30,7 +30,7 @@ import org.candour.journal.StepOf;
 public record FileView(
     long place,
     AttachedFile file,
-    Optional<StepOf> of,
+    Optional<ReviewStepKey> of,
     Optional<String> agency,
     String name,
     String hash,
@@ -55,7 +55,7 @@ public record FileView(
 
   /** Returns the formatted size. */
   public String size() {
-    return FileSize.words(file.length());
+    return FileSize.format(file.length());
   }
 
   /**
@@ -65,23 +65,23 @@ public record FileView(
    * @param rows the storage rows, by file id
    */
   static List<FileView> in(
-      List<Entry> journal, Map<String, FileRow> rows, Function<String, String> names) {
-    Map<Long, KnownEntry> standing =
+      List<JournalEntry> journal, Map<String, FileRow> rows, Function<String, String> names) {
+    Map<Long, KnownEntry> validEntries =
         KnownEntry.upTo(Instant.MAX, journal).stream()
-            .filter(known -> known.stands() && known.what().attaches().isPresent())
+            .filter(known -> known.isActive() && known.what().attachedFile().isPresent())
             .filter(known -> known.what().answers().containsKey(AttachedFile.NAME))
             .collect(Collectors.toMap(KnownEntry::place, known -> known));
     Set<Long> replaced = new HashSet<>();
-    standing.values().forEach(k -> file(k).replaces().ifPresent(replaced::add));
-    return standing.values().stream()
+    validEntries.values().forEach(k -> file(k).replaces().ifPresent(replaced::add));
+    return validEntries.values().stream()
         .filter(known -> !replaced.contains(known.place()))
         .sorted((a, b) -> Long.compare(b.place(), a.place()))
-        .map(known -> of(known, rows, names, earlier(known, standing, rows, names)))
+        .map(known -> of(known, rows, names, earlier(known, validEntries, rows, names)))
         .toList();
   }
 
   private static AttachedFile file(KnownEntry known) {
-    return known.what().attaches().orElseThrow();
+    return known.what().attachedFile().orElseThrow();
   }
 
   private static List<FileView> earlier(
@@ -114,7 +114,9 @@ public record FileView(
       Function<String, String> names,
       List<FileView> earlier) {
     Optional<FileAttached> inCase =
-        known.what() instanceof FileAttached it ? Optional.of(it) : Optional.empty();
+        known.what() instanceof FileAttached fileAttached
+            ? Optional.of(fileAttached)
+            : Optional.empty();
     return new FileView(
         known.place(),
         file(known),

@@ -9,9 +9,9 @@ import java.io.OutputStream;
  */
 public final class OpenedFile {
   private final FileView view;
-  private final SealedFile sealed;
+  private final EncryptedFile sealed;
 
-  OpenedFile(FileView view, SealedFile sealed) {
+  OpenedFile(FileView view, EncryptedFile sealed) {
     this.view = view;
     this.sealed = sealed;
   }

@@ -2,7 +2,7 @@
  * File attachments on cases, steps and meetings: streamed upload, chunked encryption, virus
  * scanning, download and erasure.
  *
- * <p>The entry point is {@link org.candour.casework.files.Attachments}. {@link
+ * <p>The entry point is {@link org.candour.casework.files.AttachmentService}. {@link
  * org.candour.casework.files.FileKind} detects a file's type from its first bytes.
  */
 @NullMarked

@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.store.LostRace;
+import org.candour.casework.store.CaseMeetingRow;
 import org.candour.casework.store.MeetingItemRow;
-import org.candour.casework.store.MeetingOfCase;
 import org.candour.casework.store.Store;
+import org.candour.casework.store.WriteConflictException;
 import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.casework.store.notes.OwnNoteRow;
-import org.candour.casework.store.returns.HalfAnswerRow;
-import org.candour.casework.store.returns.ReturnOf;
-import org.candour.casework.store.returns.WordRow;
+import org.candour.casework.store.returns.DraftAnswerRow;
+import org.candour.casework.store.returns.ReturnApprovalRow;
+import org.candour.casework.store.returns.ReturnKey;
 import org.candour.criteria.Value;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.Erasure;
-import org.candour.journal.Subject;
-import org.candour.proof.Octets;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Erasure;
+import org.candour.journal.JournalSubject;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -43,7 +43,7 @@ public final class DraftRedaction {
   /** One draft, with the writes that redact it; none if it does not quote the erased values. */
   private record Draft(Kind kind, Object row, List<Runnable> writes) {}
 
-  private record ErasedAnswer(Happening event, String field, Value value) {}
+  private record ErasedAnswer(JournalEvent event, String field, Value value) {}
 
   private final PartnershipId p;
   private final Store.Tx tx;
@@ -53,34 +53,39 @@ public final class DraftRedaction {
 
   /** Plans the changes. The journal must still hold the values. */
   public DraftRedaction(
-      PartnershipId p, Store.Tx tx, String subject, List<Entry> journal, List<Erasure> values) {
-    this.p = p;
+      PartnershipId partnership,
+      Store.Tx tx,
+      String subject,
+      List<JournalEntry> journal,
+      List<Erasure> values) {
+    this.p = partnership;
     this.tx = tx;
-    Map<Long, Happening> events =
-        journal.stream().collect(Collectors.toMap(Entry::place, Entry::what));
+    Map<Long, JournalEvent> events =
+        journal.stream().collect(Collectors.toMap(JournalEntry::place, JournalEntry::what));
     for (Erasure erasure : values) {
-      Happening event = events.get(erasure.place());
+      JournalEvent event = events.get(erasure.place());
       Value value = event == null ? null : event.answers().get(erasure.field());
       if (event != null && value != null) {
         erased.add(new ErasedAnswer(event, erasure.field(), value.open()));
       }
     }
     this.redactor = new Redactor(erased.stream().map(ErasedAnswer::value).toList());
-    if (!journal.isEmpty() && journal.get(0).subject().kind() == Subject.Kind.CASE) {
-      tx.erasures().draftReturns(p, subject).forEach(this::planReturn);
-      tx.erasures().privateNotes(p, subject).forEach(this::planNote);
-      minutesAbout(p, tx, subject).forEach(this::planMinutes);
+    if (!journal.isEmpty() && journal.get(0).subject().kind() == JournalSubject.Kind.CASE) {
+      tx.erasures().draftReturns(partnership, subject).forEach(this::planReturn);
+      tx.erasures().privateNotes(partnership, subject).forEach(this::planNote);
+      minutesAbout(partnership, tx, subject).forEach(this::planMinutes);
     } else {
       minutesOfErasedNotes().forEach(this::planMinutes);
     }
   }
 
   /** The draft minutes about a case, in every meeting that has it on the agenda. */
-  public static List<MinutesTextRow> minutesAbout(PartnershipId p, Store.Tx tx, String caseId) {
+  public static List<MinutesTextRow> minutesAbout(
+      PartnershipId partnership, Store.Tx tx, String caseId) {
     List<MinutesTextRow> rows = new ArrayList<>();
-    for (MeetingOfCase listing : tx.meetings().ofCase(p, caseId)) {
+    for (CaseMeetingRow listing : tx.meetings().ofCase(partnership, caseId)) {
       MeetingItemRow item = listing.item();
-      tx.minutes().of(p, item.body(), item.meeting()).stream()
+      tx.minutes().of(partnership, item.body(), item.meeting()).stream()
           .filter(row -> row.part().equals(item.item()))
           .forEach(rows::add);
     }
@@ -92,7 +97,7 @@ public final class DraftRedaction {
     return erased.stream()
         .flatMap(
             answer ->
-                answer.event() instanceof Happening.MinutesSent sent
+                answer.event() instanceof JournalEvent.MinutesSent sent
                     ? tx.erasures().draftMinutes(p, sent.meeting()).stream()
                         .filter(row -> row.part().equals(answer.field()))
                     : Stream.empty())
@@ -100,49 +105,49 @@ public final class DraftRedaction {
         .toList();
   }
 
-  private void planReturn(ReturnOf draft) {
+  private void planReturn(ReturnKey draft) {
     List<Runnable> writes = new ArrayList<>();
-    for (HalfAnswerRow row : tx.halfReturns().of(p, draft)) {
+    for (DraftAnswerRow row : tx.draftReturns().of(p, draft)) {
       Value answer = JournalFormat.readValue(row.content().array());
       boolean copy = isCopy(draft, row.field(), answer);
       Value redacted = copy ? new Value.Text(Redactor.MARKER) : redactor.redact(answer);
       if (copy && !(answer instanceof Value.Text)) {
         writes.add(() -> tx.erasures().deleteDraftAnswer(p, draft, row.field()));
       } else if (!redacted.equals(answer)) {
-        HalfAnswerRow next =
-            new HalfAnswerRow(
+        DraftAnswerRow next =
+            new DraftAnswerRow(
                 row.field(),
                 row.number() + 1,
                 row.person(),
                 row.at(),
-                Octets.of(JournalFormat.writeValue(redacted)));
-        writes.add(() -> requireWritten(tx.halfReturns().put(p, draft, next)));
+                ByteString.of(JournalFormat.writeValue(redacted)));
+        writes.add(() -> requireWritten(tx.draftReturns().put(p, draft, next)));
       }
     }
-    tx.halfReturns()
-        .word(p, draft)
+    tx.draftReturns()
+        .findApproval(p, draft)
         .flatMap(this::redactComment)
-        .ifPresent(row -> writes.add(() -> tx.halfReturns().putWord(p, row)));
+        .ifPresent(row -> writes.add(() -> tx.draftReturns().putApproval(p, row)));
     drafts.add(new Draft(Kind.DRAFT_RETURN, draft, writes));
   }
 
   /** Withdrawing a return copies its answers back into the agency's draft. */
-  private boolean isCopy(ReturnOf draft, String field, Value answer) {
+  private boolean isCopy(ReturnKey draft, String field, Value answer) {
     return erased.stream()
         .anyMatch(
             original ->
-                original.event() instanceof Happening.StepDone sent
+                original.event() instanceof JournalEvent.StepDone sent
                     && sent.agency().equals(Optional.of(draft.agency()))
                     && original.field().equals(field)
                     && original.value().equals(answer));
   }
 
-  private Optional<WordRow> redactComment(WordRow row) {
+  private Optional<ReturnApprovalRow> redactComment(ReturnApprovalRow row) {
     return row.handedBack()
         .flatMap(this::redact)
         .map(
             comment ->
-                new WordRow(
+                new ReturnApprovalRow(
                     row.of(),
                     row.writer(),
                     row.manager(),
@@ -167,23 +172,23 @@ public final class DraftRedaction {
         text -> requireWritten(tx.minutes().put(p, row.revised(text))));
   }
 
-  private void plan(Kind kind, Object row, Octets content, Consumer<Octets> write) {
+  private void plan(Kind kind, Object row, ByteString content, Consumer<ByteString> write) {
     List<Runnable> writes = new ArrayList<>();
     redact(content).ifPresent(text -> writes.add(() -> write.accept(text)));
     drafts.add(new Draft(kind, row, writes));
   }
 
   /** Empty if the text is unchanged. */
-  private Optional<Octets> redact(Octets content) {
+  private Optional<ByteString> redact(ByteString content) {
     String text = content.utf8();
     String redacted = redactor.redact(text);
-    return redacted.equals(text) ? Optional.empty() : Optional.of(Octets.utf8(redacted));
+    return redacted.equals(text) ? Optional.empty() : Optional.of(ByteString.utf8(redacted));
   }
 
   /** Retries the transaction if the author saved the draft in the meantime. */
   public static void requireWritten(boolean written) {
     if (!written) {
-      throw new LostRace(
+      throw new WriteConflictException(
           "a draft that is being erased", new IllegalStateException("saved meanwhile"));
     }
   }

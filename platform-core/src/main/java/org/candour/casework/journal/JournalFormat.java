@@ -25,11 +25,11 @@ import java.util.Set;
 import org.candour.body.ChairTurn;
 import org.candour.body.appointment.Holding;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.StoredNames;
-import org.candour.casework.command.Terms;
 import org.candour.criteria.Value;
 import org.candour.journal.EntryContent;
-import org.candour.journal.Happening;
+import org.candour.journal.JournalEvent;
 import org.candour.journal.Sitting;
 import org.candour.tenancy.PersonId;
 
@@ -77,7 +77,7 @@ public final class JournalFormat {
   /**
    * Serialises a command, to check whether an idempotency key is being reused for the same request.
    */
-  public static byte[] request(Object command, Terms terms) {
+  public static byte[] request(Object command, CommandOptions terms) {
     return bytes(new Object[] {command, terms.basis(), terms.happened(), terms.why()});
   }
 
@@ -102,21 +102,21 @@ public final class JournalFormat {
         JsonMapper.builder()
             .addModule(new Jdk8Module())
             .addModule(new JavaTimeModule())
-            .addModule(JournalTypes.module())
-            .propertyNamingStrategy(new Named())
+            .addModule(JournalSerialisers.module())
+            .propertyNamingStrategy(new StoredNamingStrategy())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .addMixIn(Happening.class, Kinded.class)
-            .addMixIn(Value.class, Typed.class)
-            .addMixIn(Holding.class, Typed.class)
-            .addMixIn(Value.Personal.class, Committed.class)
-            .addMixIn(PersonId.class, Plain.class)
-            .addMixIn(Sitting.class, Filled.class)
-            .addMixIn(Happening.EndorsementGiven.class, AtAMeeting.class)
-            .addMixIn(Happening.StepDone.class, Written.class)
-            .addMixIn(Command.NamePerson.class, Reached.class)
+            .addMixIn(JournalEvent.class, EventMixin.class)
+            .addMixIn(Value.class, SubtypeMixin.class)
+            .addMixIn(Holding.class, SubtypeMixin.class)
+            .addMixIn(Value.Personal.class, PersonalValueMixin.class)
+            .addMixIn(PersonId.class, PersonIdMixin.class)
+            .addMixIn(Sitting.class, SittingMixin.class)
+            .addMixIn(JournalEvent.EndorsementGiven.class, EndorsementMixin.class)
+            .addMixIn(JournalEvent.StepDone.class, StepDoneMixin.class)
+            .addMixIn(Command.NamePerson.class, NamePersonMixin.class)
             .build();
-    subtypes(mapper, Happening.class);
+    subtypes(mapper, JournalEvent.class);
     subtypes(mapper, Value.class);
     subtypes(mapper, Holding.class);
     return mapper;
@@ -128,7 +128,7 @@ public final class JournalFormat {
     }
   }
 
-  private static final class Named extends PropertyNamingStrategy {
+  private static final class StoredNamingStrategy extends PropertyNamingStrategy {
     private static final long serialVersionUID = 1;
 
     @Override
@@ -144,22 +144,22 @@ public final class JournalFormat {
 
     private static String name(AnnotatedMember part, String java) {
       Class<?> type = part.getDeclaringClass();
-      return type.isRecord() ? StoredNames.part(type, java) : java;
+      return type.isRecord() ? StoredNames.component(type, java) : java;
     }
   }
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
-  private interface Kinded {}
+  private interface EventMixin {}
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
-  private interface Typed {}
+  private interface SubtypeMixin {}
 
   /** Keeps the content of a personal value out of the stored entry. */
   @JsonIgnoreProperties("content")
-  private interface Committed {}
+  private interface PersonalValueMixin {}
 
   /** Omits empty values, which a reader treats as unknown. */
-  interface Filled {
+  interface SittingMixin {
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     Map<String, Integer> filled();
 
@@ -170,7 +170,7 @@ public final class JournalFormat {
   /**
    * Omits the sitting if there was no meeting, to match entries written before the field existed.
    */
-  interface AtAMeeting {
+  interface EndorsementMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Sitting> sitting();
   }
@@ -179,7 +179,7 @@ public final class JournalFormat {
    * Omits the author and notice if no approval or email was involved, to match entries written
    * before these fields existed.
    */
-  interface Written {
+  interface StepDoneMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<PersonId> writtenBy();
 
@@ -188,12 +188,12 @@ public final class JournalFormat {
   }
 
   /** Omits an absent address, to match requests serialised before the field existed. */
-  interface Reached {
+  interface NamePersonMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> address();
   }
 
-  private abstract static class Plain {
+  private abstract static class PersonIdMixin {
     @JsonValue
     abstract String value();
   }

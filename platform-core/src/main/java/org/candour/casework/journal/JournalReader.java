@@ -6,35 +6,38 @@ import java.util.Map;
 import org.candour.casework.store.StoredEntry;
 import org.candour.casework.store.StoredValue;
 import org.candour.criteria.Value;
-import org.candour.journal.Chain;
-import org.candour.journal.Entry;
 import org.candour.journal.EntryContent;
-import org.candour.journal.Happening;
-import org.candour.journal.Subject;
-import org.candour.proof.Octets;
+import org.candour.journal.HashChain;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 
 /** Deserialises stored entries and restores the personal values that have not been erased. */
 public final class JournalReader {
   private JournalReader() {}
 
-  public static List<Entry> read(
-      Subject subject, List<StoredEntry> stored, List<StoredValue> values) {
-    return opened(sealed(subject, stored), values);
+  public static List<JournalEntry> read(
+      JournalSubject subject, List<StoredEntry> stored, List<StoredValue> values) {
+    return withPersonalValues(withCommitments(subject, stored), values);
   }
 
   /** Deserialises entries with only the commitments to their personal values. */
-  public static List<Entry> sealed(Subject subject, List<StoredEntry> stored) {
-    return stored.stream().map(s -> sealed(subject, s)).toList();
+  public static List<JournalEntry> withCommitments(
+      JournalSubject subject, List<StoredEntry> stored) {
+    return stored.stream().map(s -> withCommitments(subject, s)).toList();
   }
 
-  private static Entry sealed(Subject subject, StoredEntry stored) {
+  private static JournalEntry withCommitments(JournalSubject subject, StoredEntry stored) {
     EntryContent content = JournalFormat.read(stored.content().array(), stored.format());
-    return new Entry(subject, stored.place(), content.stamp(), content.what(), content.verdict());
+    return new JournalEntry(
+        subject, stored.place(), content.stamp(), content.what(), content.verdict());
   }
 
   /** Fills in the personal values that have not been erased. */
-  public static List<Entry> opened(List<Entry> sealed, List<StoredValue> values) {
+  public static List<JournalEntry> withPersonalValues(
+      List<JournalEntry> sealed, List<StoredValue> values) {
     Map<String, Value> open = new HashMap<>();
     for (StoredValue value : values) {
       open.put(
@@ -44,19 +47,21 @@ public final class JournalReader {
               .map(c -> JournalFormat.readValue(c.array()))
               .orElseGet(Value.Erased::new));
     }
-    return sealed.stream().map(entry -> entry.saying(opened(entry.what(), open))).toList();
+    return sealed.stream()
+        .map(entry -> entry.withEvent(withPersonalValues(entry.what(), open)))
+        .toList();
   }
 
-  private static Happening opened(Happening what, Map<String, Value> open) {
-    if (what.answers().isEmpty()) {
-      return what;
+  private static JournalEvent withPersonalValues(JournalEvent event, Map<String, Value> open) {
+    if (event.answers().isEmpty()) {
+      return event;
     }
     Map<String, Value> answers = new HashMap<>();
-    what.answers().forEach((id, value) -> answers.put(id, opened(value, open)));
-    return what.answering(answers);
+    event.answers().forEach((id, value) -> answers.put(id, withPersonalValues(value, open)));
+    return event.withAnswers(answers);
   }
 
-  private static Value opened(Value value, Map<String, Value> open) {
+  private static Value withPersonalValues(Value value, Map<String, Value> open) {
     return value instanceof Value.Personal personal
         ? new Value.Personal(
             personal.id(),
@@ -69,14 +74,14 @@ public final class JournalReader {
    * Verifies the hash chain: each stored hash must follow from its entry's bytes and the previous
    * hash.
    */
-  public static boolean holds(PartnershipId partnership, List<StoredEntry> stored) {
-    byte[] previous = Chain.start();
+  public static boolean isIntact(PartnershipId partnership, List<StoredEntry> stored) {
+    byte[] previous = HashChain.start();
     long place = 1;
     for (StoredEntry entry : stored) {
       byte[] hash = hash(partnership, entry, previous);
       if (entry.place() != place
-          || !entry.previous().equals(Octets.of(previous))
-          || !entry.hash().equals(Octets.of(hash))) {
+          || !entry.previous().equals(ByteString.of(previous))
+          || !entry.hash().equals(ByteString.of(hash))) {
         return false;
       }
       previous = hash;
@@ -86,7 +91,7 @@ public final class JournalReader {
   }
 
   private static byte[] hash(PartnershipId partnership, StoredEntry entry, byte[] previous) {
-    return Chain.next(
+    return HashChain.next(
         previous,
         partnership.value(),
         entry.subject(),

@@ -9,24 +9,24 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.casework.command.StoredNames;
-import org.candour.casework.store.CaseOpenings;
+import org.candour.casework.store.CaseAccessProjection;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.DueRow;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.StoredEntry;
-import org.candour.criteria.WhoItIsAbout;
+import org.candour.criteria.CaseSubject;
 import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.Assessment.ToLookAt;
-import org.candour.engine.progress.Due;
-import org.candour.engine.progress.ReviewStanding;
+import org.candour.engine.progress.Assessment.WorkListItem;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepDeadline;
 import org.candour.framework.Framework;
-import org.candour.journal.Chain;
-import org.candour.journal.Entry;
 import org.candour.journal.EntryContent;
+import org.candour.journal.HashChain;
+import org.candour.journal.JournalEntry;
 import org.candour.pathway.ReviewType;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.time.WorkingCalendar;
 
 /** Appends validated entries to a journal and updates the projections that lists read. */
@@ -47,21 +47,22 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
   public static final String NO_REVIEW = "none";
 
   private static final String OPEN = "open";
-  private static final int TAG = 8;
+  private static final int TAG_LENGTH = 8;
 
   /** Appends the entries and returns the new head of the hash chain. */
-  public Octets append(String id, List<Entry> entries, Octets head, Framework framework) {
-    return appended(id, entries, head, framework).get(entries.size() - 1).hash();
+  public ByteString append(
+      String id, List<JournalEntry> entries, ByteString head, Framework framework) {
+    return appendAndReturnStored(id, entries, head, framework).get(entries.size() - 1).hash();
   }
 
   /** Appends the entries and returns them in stored form. */
-  public List<StoredEntry> appended(
-      String id, List<Entry> entries, Octets head, Framework framework) {
-    Sealing sealing = new Sealing(framework);
-    Octets previous = head;
+  public List<StoredEntry> appendAndReturnStored(
+      String id, List<JournalEntry> entries, ByteString head, Framework framework) {
+    PersonalDataSplitter sealing = new PersonalDataSplitter(framework);
+    ByteString previous = head;
     List<StoredEntry> chained = new ArrayList<>();
-    for (Entry entry : entries) {
-      StoredEntry stored = stored(id, sealing.seal(entry, id, now), previous);
+    for (JournalEntry entry : entries) {
+      StoredEntry stored = stored(id, sealing.split(entry, id, now), previous);
       chained.add(stored);
       previous = stored.hash();
     }
@@ -69,11 +70,12 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
     return chained;
   }
 
-  private StoredEntry stored(String id, Entry entry, Octets previous) {
+  private StoredEntry stored(String id, JournalEntry entry, ByteString previous) {
     byte[] content =
         JournalFormat.write(new EntryContent(entry.stamp(), entry.what(), entry.verdict()));
     byte[] hash =
-        Chain.next(previous.array(), p.value(), id, entry.place(), JournalFormat.NUMBER, content);
+        HashChain.next(
+            previous.array(), p.value(), id, entry.place(), JournalFormat.NUMBER, content);
     boolean dayOnly = entry.stamp().happened().dayOnly();
     return new StoredEntry(
         id,
@@ -87,9 +89,9 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
         entry.stamp().by().person(),
         entry.stamp().framework(),
         entry.stamp().calendar(),
-        Octets.of(content),
+        ByteString.of(content),
         previous,
-        Octets.of(hash));
+        ByteString.of(hash));
   }
 
   /** Writes the rows of a new case that do not depend on its reference. */
@@ -101,8 +103,8 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
   public CaseRow openCase(
       String id,
       Assessment assessment,
-      Octets head,
-      CaseOpenings openings,
+      ByteString head,
+      CaseAccessProjection openings,
       WorkingCalendar calendar) {
     CaseRow row = row(id, assessment, due(assessment), head, calendar);
     tx.cases().open(p, row);
@@ -113,15 +115,19 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
   public void updateCase(
       String id,
       Assessment assessment,
-      Octets head,
-      CaseOpenings openings,
+      ByteString head,
+      CaseAccessProjection openings,
       WorkingCalendar calendar) {
     List<DueRow> due = due(assessment);
     tx.cases().update(p, row(id, assessment, due, head, calendar), openings, due);
   }
 
   private CaseRow row(
-      String id, Assessment assessment, List<DueRow> due, Octets head, WorkingCalendar calendar) {
+      String id,
+      Assessment assessment,
+      List<DueRow> due,
+      ByteString head,
+      WorkingCalendar calendar) {
     return new CaseRow(
         id,
         assessment.reference().orElseThrow(),
@@ -135,14 +141,14 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
         now,
         tag(head),
         calendar.toString(),
-        WhoItIsAbout.of(assessment.facts()));
+        CaseSubject.of(assessment.facts()));
   }
 
-  public static Octets tag(Octets head) {
-    return Octets.of(java.util.Arrays.copyOf(head.array(), TAG));
+  public static ByteString tag(ByteString head) {
+    return ByteString.of(java.util.Arrays.copyOf(head.array(), TAG_LENGTH));
   }
 
-  public static Optional<ReviewStanding> newest(Assessment assessment) {
+  public static Optional<ReviewStatus> newest(Assessment assessment) {
     return assessment.reviews().stream().reduce((a, b) -> b);
   }
 
@@ -162,20 +168,20 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
   }
 
   /** A referral must be checked on the day it arrives. Other entries get only a target date. */
-  private static DueRow row(ToLookAt its) {
-    Instant before = Civil.endOf(Civil.dayOf(its.since()));
+  private static DueRow row(WorkListItem workListItem) {
+    Instant before = LondonTime.endOf(LondonTime.dayOf(workListItem.since()));
     return new DueRow(
         Optional.empty(),
-        its.rule().map(rule -> rule.id().value()).orElse(""),
+        workListItem.rule().map(rule -> rule.id().value()).orElse(""),
         LOOK,
         UNIT,
         0,
-        occurrence(its.place(), before),
+        occurrence(workListItem.place(), before),
         before,
-        its.referral() ? OPEN : DueRow.AIM);
+        workListItem.referral() ? OPEN : DueRow.AIM);
   }
 
-  private static DueRow row(Due due, Instant before) {
+  private static DueRow row(StepDeadline due, Instant before) {
     return new DueRow(
         Optional.of(due.review()).filter(review -> !review.equals(ReviewType.OF_CASE)),
         due.rule().id().value(),

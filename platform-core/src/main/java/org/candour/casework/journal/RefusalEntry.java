@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.candour.casework.store.RefusalRow;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.StoredEntry;
-import org.candour.journal.Chain;
-import org.candour.proof.Octets;
+import org.candour.journal.HashChain;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -40,14 +40,15 @@ public final class RefusalEntry {
    * @param newest the partnership's framework and calendar versions at that time
    */
   public static StoredEntry next(
-      PartnershipId p,
+      PartnershipId partnership,
       Optional<StoredEntry> last,
       Store.Partnerships.Newest newest,
       RefusalRow refusal,
       Instant now) {
     Instant recorded = last.map(StoredEntry::recorded).filter(now::isBefore).orElse(now);
     long place = last.map(StoredEntry::place).orElse(0L) + 1;
-    Octets previous = last.map(StoredEntry::hash).orElseGet(() -> Octets.of(Chain.start()));
+    ByteString previous =
+        last.map(StoredEntry::hash).orElseGet(() -> ByteString.of(HashChain.start()));
     byte[] content = write(refusal, recorded, newest);
     return new StoredEntry(
         SUBJECT,
@@ -61,11 +62,16 @@ public final class RefusalEntry {
         refusal.person(),
         newest.framework(),
         newest.calendar(),
-        Octets.of(content),
+        ByteString.of(content),
         previous,
-        Octets.of(
-            Chain.next(
-                previous.array(), p.value(), SUBJECT, place, JournalFormat.NUMBER, content)));
+        ByteString.of(
+            HashChain.next(
+                previous.array(),
+                partnership.value(),
+                SUBJECT,
+                place,
+                JournalFormat.NUMBER,
+                content)));
   }
 
   private static byte[] write(

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.ReviewStanding;
+import org.candour.engine.progress.ReviewStatus;
 import org.candour.pathway.Step;
 
 /**
@@ -16,13 +16,13 @@ import org.candour.pathway.Step;
  * @param agency the agency id; empty for the national Panel
  * @param name the display name
  */
-public record Addressee(LetterKind kind, ReviewStanding review, String agency, String name) {
+public record Addressee(LetterKind kind, ReviewStatus review, String agency, String name) {
   private static final Pattern PANEL =
       Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
 
   /** Returns all possible recipients, newest review first. */
   static List<Addressee> all(CaseView view) {
-    List<ReviewStanding> reviews = view.assessment().reviews();
+    List<ReviewStatus> reviews = view.assessment().reviews();
     return Stream.iterate(reviews.size() - 1, at -> at >= 0, at -> at - 1)
         .map(reviews::get)
         .filter(review -> view.reads(review.review()))
@@ -30,7 +30,7 @@ public record Addressee(LetterKind kind, ReviewStanding review, String agency, S
         .toList();
   }
 
-  private static Stream<Addressee> of(CaseView view, ReviewStanding review) {
+  private static Stream<Addressee> of(CaseView view, ReviewStatus review) {
     Set<String> agencies = new TreeSet<>(Set.of(review.agency()));
     review.steps().forEach(step -> agencies.addAll(step.agencies()));
     return Stream.of(
@@ -39,11 +39,10 @@ public record Addressee(LetterKind kind, ReviewStanding review, String agency, S
                 .stream(),
             Stream.of(agency(LetterKind.REFERRER, view, review, review.agency())),
             agencies.stream().map(id -> agency(LetterKind.AGENCY, view, review, id)))
-        .flatMap(some -> some);
+        .flatMap(addressees -> addressees);
   }
 
-  private static Addressee agency(
-      LetterKind kind, CaseView view, ReviewStanding review, String id) {
+  private static Addressee agency(LetterKind kind, CaseView view, ReviewStatus review, String id) {
     return new Addressee(kind, review, id, view.framework().register().agencyName(id));
   }
 
@@ -51,7 +50,7 @@ public record Addressee(LetterKind kind, ReviewStanding review, String agency, S
    * Returns the policy's name for the national Panel, if this review type is reported to it. The
    * Panel does not cover adults.
    */
-  private static Optional<String> panel(ReviewStanding review) {
+  private static Optional<String> panel(ReviewStatus review) {
     return review.type().steps().stream()
         .filter(Step.Obligation.class::isInstance)
         .flatMap(step -> ((Step.Obligation) step).told().stream())

@@ -29,7 +29,7 @@ public enum LetterKind {
 
   /** Parses a code. */
   public static Optional<LetterKind> of(String code) {
-    return Arrays.stream(values()).filter(one -> one.code().equals(code)).findFirst();
+    return Arrays.stream(values()).filter(letterKind -> letterKind.code().equals(code)).findFirst();
   }
 
   /** Returns the display title, as shown in the access log. */
@@ -38,7 +38,7 @@ public enum LetterKind {
   }
 
   /** Returns the extra text that the policy defines for this letter under {@code words}. */
-  Optional<String> own(Framework framework) {
+  Optional<String> policyText(Framework framework) {
     return Optional.ofNullable(framework.words().get(own));
   }
 }

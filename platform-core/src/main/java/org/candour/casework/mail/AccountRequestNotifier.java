@@ -3,28 +3,28 @@ package org.candour.casework.mail;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.mail.WrittenMail.Line;
+import org.candour.casework.mail.RenderedMail.Line;
 import org.candour.casework.store.Ids;
 import org.candour.casework.store.mail.OutboxRow;
 import org.candour.engine.Engine;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.Roster;
 import org.candour.engine.ruling.Authority;
-import org.candour.journal.Subject;
+import org.candour.journal.JournalSubject;
 import org.candour.tenancy.PersonId;
 
 /**
  * Emails about accounts that need confirmation: to the business unit while one is waiting, and to
  * the invited address once it is confirmed. They contain no name and no address.
  */
-public record AccountRequestNotifier(Telling telling) {
+public record AccountRequestNotifier(MailEnqueuer telling) {
   private static final String WAITING = "account/waiting";
   private static final String CONFIRMED = "account/confirmed";
 
   /** Notifies the business unit. Requests that arrive together share one line in one email. */
   public void requested(AccountRequest request) {
-    telling.tell(
-        authority().runners(),
+    telling.enqueue(
+        authority().businessUnitMembers(),
         MailKind.YOURS,
         journalId(),
         WAITING,
@@ -32,8 +32,8 @@ public record AccountRequestNotifier(Telling telling) {
   }
 
   /**
-   * Notifies the invited address. {@link Telling#tell} would skip the account, which had no address
-   * here when the transaction began.
+   * Notifies the invited address. {@link MailEnqueuer#enqueue} would skip the account, which had no
+   * address here when the transaction began.
    */
   public void confirmed(AccountRequest request) {
     OutboxRow row =
@@ -73,10 +73,10 @@ public record AccountRequestNotifier(Telling telling) {
   }
 
   private boolean hasAccountToDecide(PersonId recipient) {
-    Subject partnership = Subject.ofPartnership(telling.p().value());
+    JournalSubject partnership = JournalSubject.ofPartnership(telling.p().value());
     Roster roster =
         Engine.roster(telling.data().journal(partnership, journalId()).entries(), Instant.MAX);
-    return authority().runs(recipient) && !roster.pendingAccounts().isEmpty();
+    return authority().isBusinessUnit(recipient) && !roster.pendingAccounts().isEmpty();
   }
 
   private Authority authority() {

@@ -42,7 +42,7 @@ public enum MailKind {
    * Returns the extra text that the policy defines for this email under {@code words}, or an empty
    * string.
    */
-  String own(Framework framework) {
+  String policyText(Framework framework) {
     return framework.words().getOrDefault(own, "");
   }
 

@@ -5,48 +5,51 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Change;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.CommandContext;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Undone;
+import org.candour.casework.request.RollbackException;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
 
 /** Email preferences and failed deliveries. */
 public record MailService(CommandRunner runner, QueryRunner queries) {
   /** The number of rows deleted per transaction. */
-  private static final int TOGETHER = 1_000;
+  private static final int BATCH_SIZE = 1_000;
 
   /** Returns the email settings, or empty if the user has no role in the partnership. */
-  public Optional<MailView> view(Who who) {
-    return queries.read(who, request -> new MailViews(request).view());
+  public Optional<MailView> view(TenantUser who) {
+    return queries.read(who, request -> new MailViewBuilder(request).view());
   }
 
   /**
    * Returns the number of failed emails that need the business unit's attention. Zero for other
    * users.
    */
-  public int failed(Who who) {
-    return queries.read(who, request -> new MailViews(request).failed()).orElse(0);
+  public int failed(TenantUser who) {
+    return queries.read(who, request -> new MailViewBuilder(request).failed()).orElse(0);
   }
 
   /** Changes the caller's email preference or retries a failed email. */
-  public Outcome<MailView> on(Who who, Command.OnMail command, Terms terms) {
+  public Outcome<MailView> execute(TenantUser who, Command.OnMail command, CommandOptions terms) {
     return runner.write(
         who,
         command,
         terms,
         Optional.empty(),
         change -> {
-          if (command instanceof Command.ChooseMail it) {
-            change.tx().outbox().choose(who.partnership(), who.person(), it.daily());
+          if (command instanceof Command.ChooseMail chooseMail) {
+            change
+                .tx()
+                .outbox()
+                .setDailyDigest(who.partnership(), who.person(), chooseMail.daily());
           } else {
-            again(change, (Command.SendAgain) command);
+            retry(change, (Command.SendAgain) command);
           }
-          return new CommandRunner.Written<>(new MailViews(change.request()).view(), "mail");
+          return new CommandRunner.Written<>(new MailViewBuilder(change.request()).view(), "mail");
         },
         where ->
             view(who)
@@ -58,31 +61,32 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
    * Purges sent emails and webhook messages older than the retention period. Sent notices are kept,
    * because their recipients and times are the evidence that notice was given.
    */
-  public void forget(PartnershipId p, Duration kept) {
-    Instant before = queries.now().minus(kept);
-    int gone = TOGETHER;
-    while (gone == TOGETHER) {
-      gone =
+  public void purge(PartnershipId partnership, Duration retention) {
+    Instant before = queries.now().minus(retention);
+    int deleted = BATCH_SIZE;
+    while (deleted == BATCH_SIZE) {
+      deleted =
           queries
               .store()
-              .untilDone(tx -> tx.outbox().forget(p, before, MailKind.NOTICE.code(), TOGETHER));
+              .inTransactionWithRetry(
+                  tx -> tx.outbox().purge(partnership, before, MailKind.NOTICE.code(), BATCH_SIZE));
     }
   }
 
-  private static void again(Change change, Command.SendAgain it) {
+  private static void retry(CommandContext change, Command.SendAgain sendAgain) {
     if (!change.caller().runs()) {
-      throw new Undone(
+      throw new RollbackException(
           new Outcome.Refused<>(
               List.of(
                   Reason.authority("Only the business unit sends a mail again.")
-                      .toMend("Ask somebody of the business unit."))));
+                      .withRemedy("Ask somebody of the business unit."))));
     }
-    if (!change.tx().outbox().again(change.partnership(), it.mail(), change.now())) {
-      throw new Undone(
+    if (!change.tx().outbox().requeue(change.partnership(), sendAgain.mail(), change.now())) {
+      throw new RollbackException(
           new Outcome.Refused<>(
               List.of(
                   Reason.integrity("mail", "This mail does not wait to be sent again.")
-                      .toMend("Look at the list: it may be on its way already."))));
+                      .withRemedy("Look at the list: it may be on its way already."))));
     }
   }
 }

@@ -39,7 +39,7 @@ public record MailView(
       PersonId person,
       String name,
       List<About> about,
-      WhyNotSent why,
+      MailFailure why,
       Instant since,
       Optional<Instant> next) {
     public NotSent {

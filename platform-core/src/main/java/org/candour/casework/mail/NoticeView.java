@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.tenancy.PersonId;
-import org.candour.time.When;
+import org.candour.time.EventTime;
 
 /**
  * A notice step of the policy, prepared for sending by email.
@@ -29,7 +29,7 @@ public record NoticeView(
     List<String> byHand,
     boolean asks,
     Optional<Sending> sending,
-    Optional<Told> told) {
+    Optional<Notified> told) {
   public NoticeView {
     to = List.copyOf(to);
     without = List.copyOf(without);
@@ -57,8 +57,8 @@ public record NoticeView(
    *
    * @param last when the notice was most recently sent
    */
-  public record Told(When last, List<Person> people) {
-    public Told {
+  public record Notified(EventTime last, List<Person> people) {
+    public Notified {
       people = List.copyOf(people);
     }
   }
@@ -68,7 +68,7 @@ public record NoticeView(
   }
 
   /** Returns the names of the recipients who must be notified other than by email. */
-  public List<String> otherwise() {
+  public List<String> manualRecipients() {
     return Stream.concat(without.stream().map(Person::name), byHand.stream()).toList();
   }
 }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.body.AgendaItem;
-import org.candour.engine.meetings.Recurring;
+import org.candour.engine.meetings.RecurringObligation;
 import org.candour.framework.Framework;
-import org.candour.journal.Entry;
-import org.candour.pathway.StandingDuty;
+import org.candour.journal.JournalEntry;
+import org.candour.pathway.RecurringDuty;
 
 /**
  * A body's recurring meetings, duties and agenda items as of a day in London time.
@@ -28,12 +28,12 @@ public record BodyView(
     Framework framework,
     String body,
     LocalDate day,
-    List<Recurring> programme,
-    List<StandingDuty> duties,
-    List<Recurring> standing,
+    List<RecurringObligation> programme,
+    List<RecurringDuty> duties,
+    List<RecurringObligation> standing,
     List<AgendaItem> agenda,
-    List<Entry> done,
-    List<Entry> notCounted,
+    List<JournalEntry> done,
+    List<JournalEntry> notCounted,
     List<String> mine,
     Map<String, String> names,
     String tag) {
@@ -49,11 +49,13 @@ public record BodyView(
   }
 
   /** Returns the status of one duty. */
-  public List<Recurring> standing(String duty) {
-    return standing.stream().filter(its -> its.id().equals(duty)).toList();
+  public List<RecurringObligation> standing(String duty) {
+    return standing.stream()
+        .filter(recurringObligation -> recurringObligation.id().equals(duty))
+        .toList();
   }
 
-  public Optional<StandingDuty> duty(String id) {
+  public Optional<RecurringDuty> duty(String id) {
     return duties.stream().filter(duty -> duty.id().equals(id)).findFirst();
   }
 }

@@ -4,27 +4,27 @@ import java.time.Instant;
 import java.util.List;
 import org.candour.criteria.Value;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.ChallengeAnswered;
-import org.candour.journal.Happening.ScrutinyNoted;
-import org.candour.time.When;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.ChallengeAnswered;
+import org.candour.journal.JournalEvent.ScrutinyNoted;
+import org.candour.time.EventTime;
 
 /**
  * An unanswered challenge from a scrutineer, shown to the decision makers.
  *
  * @param text the scrutineer's text; empty if erased
  */
-public record Challenge(long place, When since, String text) {
+public record Challenge(long place, EventTime since, String text) {
 
   /** Returns the unanswered challenges in a case journal. */
-  public static List<Challenge> unanswered(List<Entry> journal) {
+  public static List<Challenge> unanswered(List<JournalEntry> journal) {
     List<KnownEntry> known =
-        KnownEntry.upTo(Instant.MAX, journal).stream().filter(KnownEntry::stands).toList();
+        KnownEntry.upTo(Instant.MAX, journal).stream().filter(KnownEntry::isActive).toList();
     List<Long> answered =
         known.stream()
             .map(KnownEntry::what)
             .filter(ChallengeAnswered.class::isInstance)
-            .map(what -> ((ChallengeAnswered) what).place())
+            .map(event -> ((ChallengeAnswered) event).place())
             .toList();
     return known.stream()
         .filter(

@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.candour.casework.cases.CaseEntries;
+import org.candour.casework.cases.CaseCommandHandler;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.request.Caller;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.PartnershipData;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
-import org.candour.casework.request.Undone;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.request.RollbackException;
 import org.candour.casework.store.ReadKind;
 import org.candour.criteria.Value;
 import org.candour.engine.meetings.BodyFile;
-import org.candour.journal.Happening;
-import org.candour.pathway.StandingDuty;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.RecurringDuty;
 
 /** Commands and queries for recurring duties outside any review. */
 public record DutyService(CommandRunner runner, QueryRunner queries) {
@@ -29,7 +29,7 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
    * Returns a body's meeting programme, duties and agenda. An empty id selects the duties that
    * belong to no body.
    */
-  public Optional<BodyView> of(Who who, String body) {
+  public Optional<BodyView> of(TenantUser who, String body) {
     return queries.find(who, ReadKind.CASE, request -> routines(request).of(who.person(), body));
   }
 
@@ -37,7 +37,7 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
    * Returns the view of each body that has recurring duties, including the duties that belong to no
    * body.
    */
-  public List<BodyView> all(Who who) {
+  public List<BodyView> all(TenantUser who) {
     return queries
         .read(
             who,
@@ -51,45 +51,52 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Records that a duty was done. */
-  public Outcome<BodyView> done(Who who, Command.DoDuty command, Terms terms) {
+  public Outcome<BodyView> recordDone(
+      TenantUser who, Command.DoDuty command, CommandOptions terms) {
     Map<String, Value> answers = new HashMap<>();
-    command.note().ifPresent(note -> answers.put(Happening.DutyDone.NOTE, new Value.Text(note)));
-    return write(
-        who, command, command.duty(), terms, says(new Happening.DutyDone(command.duty(), answers)));
-  }
-
-  /** Withdraws the record that a duty was done. */
-  public Outcome<BodyView> takenBack(Who who, Command.TakeBackDuty command, Terms terms) {
+    command.note().ifPresent(note -> answers.put(JournalEvent.DutyDone.NOTE, new Value.Text(note)));
     return write(
         who,
         command,
         command.duty(),
         terms,
-        says(
-            new Happening.Corrected(
+        appending(new JournalEvent.DutyDone(command.duty(), answers)));
+  }
+
+  /** Withdraws the record that a duty was done. */
+  public Outcome<BodyView> withdraw(
+      TenantUser who, Command.TakeBackDuty command, CommandOptions terms) {
+    return write(
+        who,
+        command,
+        command.duty(),
+        terms,
+        appending(
+            new JournalEvent.Corrected(
                 command.place(),
-                Happening.Corrected.WITHDRAWN,
-                Map.of(Happening.Corrected.WITHDRAWN, new Value.YesNo(true)))));
+                JournalEvent.Corrected.WITHDRAWN,
+                Map.of(JournalEvent.Corrected.WITHDRAWN, new Value.YesNo(true)))));
   }
 
   /** Irreversibly erases the note recorded with a completed duty. */
-  public Outcome<BodyView> erased(Who who, String duty, Command.Erase command, Terms terms) {
+  public Outcome<BodyView> erase(
+      TenantUser who, String duty, Command.Erase command, CommandOptions terms) {
     return write(who, command, duty, terms, (entries, journal) -> entries.erase(journal, command));
   }
 
-  private static BiFunction<MeetingEntries, PartnershipData.Journal, PartnershipData.Journal> says(
-      Happening what) {
+  private static BiFunction<MeetingCommandHandler, PartnershipData.Journal, PartnershipData.Journal>
+      appending(JournalEvent event) {
     return (entries, journal) ->
         entries.append(
-            journal, entries.admitted(entries.bodyFile(journal, Optional.empty()), journal, what));
+            journal, entries.accept(entries.bodyFile(journal, Optional.empty()), journal, event));
   }
 
   private Outcome<BodyView> write(
-      Who who,
+      TenantUser who,
       Command command,
       String duty,
-      Terms terms,
-      BiFunction<MeetingEntries, PartnershipData.Journal, PartnershipData.Journal> grows) {
+      CommandOptions terms,
+      BiFunction<MeetingCommandHandler, PartnershipData.Journal, PartnershipData.Journal> update) {
     return runner.write(
         who,
         command,
@@ -97,10 +104,11 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
         Optional.of("duty/" + duty),
         act -> {
           String body = body(act.caller(), duty);
-          MeetingEntries entries = new MeetingEntries(new CaseEntries(act), body);
-          PartnershipData.Journal after = grows.apply(entries, entries.journal());
-          Routines routines = routines(act.request());
-          routines.due(body, after);
+          MeetingCommandHandler entries =
+              new MeetingCommandHandler(new CaseCommandHandler(act), body);
+          PartnershipData.Journal after = update.apply(entries, entries.journal());
+          RecurringDutyCalculator routines = routines(act.request());
+          routines.rebuildDeadlines(body, after);
           return new CommandRunner.Written<>(
               routines.of(act.caller().framework(), who.person(), body, after), body);
         },
@@ -110,14 +118,15 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
                 .orElseGet(() -> new Outcome.NotFound<>("body")));
   }
 
-  private static Routines routines(Request request) {
-    return new Routines(request.partnership(), request.tx(), request.data(), request.now());
+  private static RecurringDutyCalculator routines(RequestContext request) {
+    return new RecurringDutyCalculator(
+        request.partnership(), request.tx(), request.data(), request.now());
   }
 
   private static String body(Caller caller, String duty) {
     return Optional.ofNullable(caller.framework().duties().get(duty))
-        .map(StandingDuty::body)
+        .map(RecurringDuty::body)
         .map(body -> body.orElse(BodyFile.NO_BODY))
-        .orElseThrow(() -> new Undone(new Outcome.NotFound<>("duty")));
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("duty")));
   }
 }

@@ -6,27 +6,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.candour.body.Mode;
-import org.candour.casework.cases.CaseEntries;
+import org.candour.body.MeetingMode;
+import org.candour.casework.cases.CaseCommandHandler;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.request.Change;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.CommandContext;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.PartnershipData;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
-import org.candour.casework.request.Undone;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.request.RollbackException;
 import org.candour.casework.store.Ids;
 import org.candour.casework.store.ReadKind;
 import org.candour.engine.meetings.AttendanceFigures;
 import org.candour.engine.meetings.BodyFile;
-import org.candour.engine.meetings.Keepers;
+import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.ruling.Authority;
-import org.candour.journal.Subject;
-import org.candour.time.Civil;
-import org.candour.time.When;
+import org.candour.journal.JournalSubject;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
 
 /** Commands and queries on meetings. */
 public record MeetingService(CommandRunner runner, QueryRunner queries) {
@@ -34,72 +34,79 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
   static final String CALLED_OFF = "called-off";
 
   /** Calls a meeting of a body. */
-  public Outcome<MeetingView> call(Who who, String body, When startsAt, Mode mode, Terms terms) {
+  public Outcome<MeetingView> call(
+      TenantUser who, String body, EventTime startsAt, MeetingMode mode, CommandOptions terms) {
     return runner.write(
         who,
         new Command.CallMeeting(body, startsAt, mode),
         terms,
         Optional.empty(),
-        change -> grown(change, body, entries(change, body).call(startsAt, mode)),
-        where -> again(who, body, where));
+        change -> toResult(change, body, entries(change, body).call(startsAt, mode)),
+        where -> replay(who, body, where));
   }
 
   /** Calls a meeting and lists a case's decision on its agenda, atomically. */
   public Outcome<MeetingView> call(
-      Who who, Command.CallMeeting calls, Command.ListItem item, Terms terms) {
+      TenantUser who, Command.CallMeeting calls, Command.ListItem item, CommandOptions terms) {
     return runner.write(
         who,
         calls,
         terms,
         Optional.of(item.reference()),
         change -> {
-          MeetingEntries entries = entries(change, calls.body());
-          MeetingEntries.Grown called = entries.call(calls.startsAt(), calls.mode());
-          return grown(change, calls.body(), entries.on(called.meeting(), called.journal(), item));
+          MeetingCommandHandler entries = entries(change, calls.body());
+          MeetingCommandHandler.UpdatedMeeting called =
+              entries.call(calls.startsAt(), calls.mode());
+          return toResult(
+              change, calls.body(), entries.handle(called.meeting(), called.journal(), item));
         },
-        where -> again(who, calls.body(), where));
+        where -> replay(who, calls.body(), where));
   }
 
   /** Executes a command on a meeting. */
-  public Outcome<MeetingView> on(
-      Who who, String body, String meeting, Command.OnMeeting command, Terms terms) {
+  public Outcome<MeetingView> execute(
+      TenantUser who,
+      String body,
+      String meeting,
+      Command.OnMeeting command,
+      CommandOptions terms) {
     return runner.write(
         who,
         command,
         terms,
         Optional.of(body + "/" + meeting),
         change -> {
-          MeetingEntries entries = entries(change, body);
+          MeetingCommandHandler entries = entries(change, body);
           PartnershipData.Journal journal = entries.journal();
-          if (change.stale(command, journal.head())) {
-            throw new Undone(
-                shown(
-                    new MeetingViews(change.request()).of(body, meeting, journal),
+          if (change.isStale(command, journal.head())) {
+            throw new RollbackException(
+                toOutcome(
+                    new MeetingViewBuilder(change.request()).of(body, meeting, journal),
                     Outcome.Changed::new));
           }
-          return grown(change, body, entries.on(meeting, journal, command));
+          return toResult(change, body, entries.handle(meeting, journal, command));
         },
-        where -> again(who, body, where));
+        where -> replay(who, body, where));
   }
 
-  private static MeetingEntries entries(Change change, String body) {
-    return new MeetingEntries(new CaseEntries(change), body);
+  private static MeetingCommandHandler entries(CommandContext change, String body) {
+    return new MeetingCommandHandler(new CaseCommandHandler(change), body);
   }
 
-  private static CommandRunner.Written<MeetingView> grown(
-      Change change, String body, MeetingEntries.Grown grown) {
+  private static CommandRunner.Written<MeetingView> toResult(
+      CommandContext change, String body, MeetingCommandHandler.UpdatedMeeting grown) {
     MeetingView view =
-        new MeetingViews(change.request())
+        new MeetingViewBuilder(change.request())
             .of(body, grown.meeting(), grown.journal())
-            .orElseThrow(() -> new Undone(new Outcome.NotFound<>("meeting")));
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("meeting")));
     return new CommandRunner.Written<>(view, grown.meeting());
   }
 
-  private Outcome<MeetingView> again(Who who, String body, String meeting) {
-    return shown(view(who, body, meeting), Outcome.Done::new);
+  private Outcome<MeetingView> replay(TenantUser who, String body, String meeting) {
+    return toOutcome(view(who, body, meeting), Outcome.Done::new);
   }
 
-  private static Outcome<MeetingView> shown(
+  private static Outcome<MeetingView> toOutcome(
       Optional<MeetingView> view, Function<MeetingView, Outcome<MeetingView>> how) {
     return view.map(how).orElseGet(() -> new Outcome.NotFound<>("meeting"));
   }
@@ -108,35 +115,37 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
    * Returns warnings about candidate dates for a case's decision. Dates without warnings are
    * omitted.
    */
-  public Map<LocalDate, List<String>> proposed(
-      Who who, Command.ListItem item, Set<LocalDate> days) {
+  public Map<LocalDate, List<String>> dateWarnings(
+      TenantUser who, Command.ListItem item, Set<LocalDate> days) {
     return queries
         .read(
             who,
             request ->
                 request
                     .open(item.reference())
-                    .map(its -> new ProposedDays(request).of(its.assessment(), item, days))
+                    .map(
+                        openedCase ->
+                            new MeetingDateAdvisor(request).of(openedCase.assessment(), item, days))
                     .orElse(Map.of()))
         .orElse(Map.of());
   }
 
   /** Returns warnings about a candidate date for a meeting that has no cases yet. */
-  public List<String> proposed(Who who, LocalDate day) {
-    return queries.read(who, request -> new ProposedDays(request).of(day)).orElse(List.of());
+  public List<String> dateWarnings(TenantUser who, LocalDate day) {
+    return queries.read(who, request -> new MeetingDateAdvisor(request).of(day)).orElse(List.of());
   }
 
   /** Returns warnings about a candidate date for rescheduling a meeting. */
-  public List<String> proposed(Who who, String body, String meeting, LocalDate day) {
+  public List<String> dateWarnings(TenantUser who, String body, String meeting, LocalDate day) {
     return queries
         .read(
             who,
             request -> {
               PartnershipData.Journal journal =
-                  request.data().journal(Subject.ofBody(body), Ids.ofBody(body));
-              return new MeetingViews(request)
+                  request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+              return new MeetingViewBuilder(request)
                   .of(body, meeting, journal)
-                  .map(view -> new ProposedDays(request).of(view, day))
+                  .map(view -> new MeetingDateAdvisor(request).of(view, day))
                   .orElse(List.of());
             })
         .orElse(List.of());
@@ -146,30 +155,31 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
    * Returns the members' attendance over the last twelve months. Available to those who administer
    * the body's meetings and to the scrutineer.
    */
-  public List<AttendedRow> attendance(Who who, String body) {
+  public List<MemberAttendanceRow> attendance(TenantUser who, String body) {
     return queries.read(who, request -> attendance(request, body)).orElse(List.of());
   }
 
-  private static List<AttendedRow> attendance(Request request, String body) {
+  private static List<MemberAttendanceRow> attendance(RequestContext request, String body) {
     PartnershipData data = request.data();
     Authority now = Authority.at(request.now(), data.history(), data.appointments());
-    if (!request.caller().scrutinises() && !Keepers.are(request.person(), body, now)) {
+    if (!request.caller().scrutinises()
+        && !MeetingRecorders.includes(request.person(), body, now)) {
       return List.of();
     }
-    PartnershipData.Journal journal = data.journal(Subject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.Journal journal = data.journal(JournalSubject.ofBody(body), Ids.ofBody(body));
     BodyFile bodyFile = data.bodyFile(body, journal, Optional.empty(), request.now());
     return new AttendanceFigures(bodyFile, request.now())
-        .since(Civil.dayOf(request.now()).minusYears(1)).stream()
+        .since(LondonTime.dayOf(request.now()).minusYears(1)).stream()
             .map(
-                its ->
-                    new AttendedRow(
-                        its.person().value(),
-                        data.names().getOrDefault(its.person().value(), its.person().value()),
-                        its.seats(),
-                        its.meetings(),
-                        its.came(),
-                        its.apologies(),
-                        its.deputies()))
+                member ->
+                    new MemberAttendanceRow(
+                        member.person().value(),
+                        data.names().getOrDefault(member.person().value(), member.person().value()),
+                        member.seats(),
+                        member.meetings(),
+                        member.came(),
+                        member.apologies(),
+                        member.deputies()))
             .toList();
   }
 
@@ -177,17 +187,17 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
    * Returns a meeting with the items visible to the user, and logs an access for each of their
    * cases.
    */
-  public Optional<MeetingView> view(Who who, String body, String meeting) {
+  public Optional<MeetingView> view(TenantUser who, String body, String meeting) {
     return queries.find(
         who,
         ReadKind.MEETING,
         request -> {
           PartnershipData.Journal journal =
-              request.data().journal(Subject.ofBody(body), Ids.ofBody(body));
-          Optional<MeetingView> view = new MeetingViews(request).of(body, meeting, journal);
+              request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+          Optional<MeetingView> view = new MeetingViewBuilder(request).of(body, meeting, journal);
           view.stream()
-              .flatMap(its -> its.cases().keySet().stream())
-              .forEach(id -> request.readings().opened(request.caller(), ReadKind.MEETING, id));
+              .flatMap(meetingView -> meetingView.cases().keySet().stream())
+              .forEach(id -> request.accessLog().logAccess(request.caller(), ReadKind.MEETING, id));
           return view;
         });
   }

@@ -7,9 +7,9 @@ import org.candour.body.AgendaItem;
 import org.candour.body.Seat;
 import org.candour.casework.request.Caller;
 import org.candour.engine.meetings.Invitees.Invitee;
-import org.candour.engine.meetings.MeetingStanding;
+import org.candour.engine.meetings.MeetingStatus;
 import org.candour.framework.Framework;
-import org.candour.journal.Entry;
+import org.candour.journal.JournalEntry;
 
 /**
  * A meeting as shown to a user.
@@ -32,12 +32,12 @@ import org.candour.journal.Entry;
 public record MeetingView(
     Caller caller,
     Framework framework,
-    MeetingStanding standing,
+    MeetingStatus standing,
     List<Seat> seats,
     List<Candidate> maySit,
     Map<String, CaseLabel> cases,
     Map<String, String> names,
-    List<Entry> history,
+    List<JournalEntry> history,
     String tag,
     List<AgendaItem> agenda,
     Optional<String> closed,
@@ -55,12 +55,12 @@ public record MeetingView(
   public MeetingView(
       Caller caller,
       Framework framework,
-      MeetingStanding standing,
+      MeetingStatus standing,
       List<Seat> seats,
       List<Candidate> maySit,
       Map<String, CaseLabel> cases,
       Map<String, String> names,
-      List<Entry> history,
+      List<JournalEntry> history,
       String tag,
       List<AgendaItem> agenda,
       Optional<String> closed,
@@ -72,8 +72,10 @@ public record MeetingView(
   }
 
   /** Returns the viewer's own response, or empty if they are not invited. */
-  public Optional<Invitee> own() {
-    return expected.stream().filter(its -> its.person().equals(caller.who().person())).findFirst();
+  public Optional<Invitee> ownResponse() {
+    return expected.stream()
+        .filter(invitee -> invitee.person().equals(caller.who().person()))
+        .findFirst();
   }
 
   /** A person with an appointment, who may be marked present. */
@@ -89,7 +91,7 @@ public record MeetingView(
   public record CaseLabel(
       String reference,
       String title,
-      List<org.candour.pathway.Choice> options,
+      List<org.candour.pathway.DecisionOption> options,
       String stepName,
       boolean opens,
       List<Challenge> challenges) {}

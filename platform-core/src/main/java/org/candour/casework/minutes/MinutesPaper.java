@@ -3,9 +3,9 @@ package org.candour.casework.minutes;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.casework.minutes.MinutesView.State;
+import org.candour.printing.GeneratedPaper;
 import org.candour.printing.Passage;
-import org.candour.printing.WrittenPaper;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /** Renders minutes as a printable paper, limited to what the caller may read. */
 public final class MinutesPaper {
@@ -13,30 +13,30 @@ public final class MinutesPaper {
 
   private MinutesPaper() {}
 
-  public static WrittenPaper of(MinutesView view) {
-    List<Passage> says = new ArrayList<>();
-    says.add(new Passage.Words(status(view)));
-    says.add(
+  public static GeneratedPaper of(MinutesView view) {
+    List<Passage> passages = new ArrayList<>();
+    passages.add(new Passage.Words(status(view)));
+    passages.add(
         new Passage.Words(
             "What stands under “Notes” was written by the business unit. All else is what the"
                 + " record says."));
     if (view.leftOut() > 0) {
-      says.add(new Passage.Words(leftOut(view)));
+      passages.add(new Passage.Words(leftOut(view)));
     }
     for (MinutesPart part : view.parts()) {
       if (!part.says().isEmpty() || !part.text().isEmpty()) {
-        says.add(new Passage.Heading(part.title()));
-        says.addAll(part.says());
+        passages.add(new Passage.Heading(part.title()));
+        passages.addAll(part.says());
       }
       if (!part.now().isEmpty()) {
-        says.add(new Passage.Words("The record has been corrected since. It now says:"));
-        says.addAll(part.now());
+        passages.add(new Passage.Words("The record has been corrected since. It now says:"));
+        passages.addAll(part.now());
       }
       if (!part.text().isEmpty()) {
-        says.add(new Passage.Answer("Notes", part.text()));
+        passages.add(new Passage.Answer("Notes", part.text()));
       }
     }
-    return new WrittenPaper(title(view), MARKING, says);
+    return new GeneratedPaper(title(view), MARKING, passages);
   }
 
   public static String title(MinutesView view) {
@@ -57,7 +57,7 @@ public final class MinutesPaper {
                                 "Confirmed by "
                                     + sent.chair()
                                     + " on "
-                                    + Civil.words(at)
+                                    + LondonTime.format(at)
                                     + ". Entry "
                                     + sent.place()
                                     + " of the record of this body, "

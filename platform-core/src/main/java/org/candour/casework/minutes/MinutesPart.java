@@ -2,7 +2,7 @@ package org.candour.casework.minutes;
 
 import java.util.List;
 import org.candour.printing.Passage;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 
 /**
  * A section of the minutes.
@@ -23,7 +23,7 @@ public record MinutesPart(
     String by,
     boolean kept) {
   /** The length of a version tag. */
-  static final int MARK = 16;
+  static final int TAG_LENGTH = 16;
 
   public MinutesPart {
     says = List.copyOf(says);
@@ -31,7 +31,7 @@ public record MinutesPart(
   }
 
   /** Returns a hash of the notes, which an editor sends back for optimistic locking. */
-  public String mark() {
-    return Octets.utf8(text).sha256().hex().substring(0, MARK);
+  public String versionTag() {
+    return ByteString.utf8(text).sha256().hex().substring(0, TAG_LENGTH);
   }
 }

@@ -3,15 +3,15 @@ package org.candour.casework.minutes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.request.Request;
+import org.candour.casework.request.RequestContext;
 
 /**
  * Reads every version of a meeting's minutes as the user may see it. The caller logs the access.
  */
-public record MinutesReader(Request request) {
+public record MinutesReader(RequestContext request) {
   /** The versions that the user may read, the newest first. */
   public List<MinutesView> versions(String body, String meeting) {
-    MinutesViews views = new MinutesViews(request, body, meeting);
+    MinutesViewBuilder views = new MinutesViewBuilder(request, body, meeting);
     List<MinutesView> versions = new ArrayList<>();
     Optional<MinutesView> newest = views.of(Optional.empty()).filter(view -> view.version() > 0);
     newest.ifPresent(versions::add);

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.request.Caller;
-import org.candour.proof.Octets;
-import org.candour.time.When;
+import org.candour.proof.ByteString;
+import org.candour.time.EventTime;
 
 /**
  * A meeting's minutes as shown to a user.
@@ -24,7 +24,7 @@ public record MinutesView(
     String body,
     String bodyName,
     String meeting,
-    When startsAt,
+    EventTime startsAt,
     int version,
     int confirmed,
     State state,
@@ -71,7 +71,7 @@ public record MinutesView(
    * @param back whether they were returned for changes, rather than awaiting confirmation
    */
   public record Waiting(
-      String body, String bodyName, String meeting, When startsAt, boolean back) {}
+      String body, String bodyName, String meeting, EventTime startsAt, boolean back) {}
 
   /**
    * Returns a version tag that changes whenever the minutes are edited, sent, confirmed or
@@ -79,9 +79,9 @@ public record MinutesView(
    */
   public String tag() {
     StringBuilder all = new StringBuilder(state + " " + version);
-    sent.ifPresent(its -> all.append(' ').append(its.place()));
-    parts.forEach(part -> all.append(' ').append(part.mark()));
-    return Octets.utf8(all.toString()).sha256().hex().substring(0, MinutesPart.MARK);
+    sent.ifPresent(sending -> all.append(' ').append(sending.place()));
+    parts.forEach(part -> all.append(' ').append(part.versionTag()));
+    return ByteString.utf8(all.toString()).sha256().hex().substring(0, MinutesPart.TAG_LENGTH);
   }
 
   /** Returns whether the viewer may erase any of the notes. */

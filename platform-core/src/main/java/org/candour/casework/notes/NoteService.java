@@ -5,19 +5,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
-import org.candour.casework.store.OpenTo;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.store.AccessScope;
 import org.candour.casework.store.ReadKind;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.notes.OwnNoteRow;
 import org.candour.engine.Engine;
-import org.candour.journal.Happening.RetentionEnded;
-import org.candour.proof.Octets;
+import org.candour.journal.JournalEvent.RetentionEnded;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /**
  * Manages users' private notes and tasks on cases. They are not part of the audit trail: no other
@@ -25,21 +25,21 @@ import org.candour.time.Civil;
  */
 public record NoteService(QueryRunner queries) {
   /** The maximum length of a note, in characters. */
-  public static final int LONGEST = 10_000;
+  public static final int MAX_LENGTH = 10_000;
 
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,40}");
 
   /** The maximum number of notes per user and case. */
-  private static final int MOST = 200;
+  private static final int MAX_NOTES = 200;
 
   /**
    * The days that notes are kept after a user leaves, so that an appointment ended in error can be
    * restored.
    */
-  private static final int KEPT = 7;
+  private static final int GRACE_DAYS = 7;
 
   /** Returns whether the id is valid for a note: 1 to 40 letters, digits and hyphens. */
-  public static boolean fits(String id) {
+  public static boolean isValidId(String id) {
     return ID.matcher(id).matches();
   }
 
@@ -47,7 +47,7 @@ public record NoteService(QueryRunner queries) {
    * Returns the user's notes on a case: open tasks by due date, then the newest notes. Empty if
    * they have no access or must make a declaration first.
    */
-  public Optional<List<OwnNote>> on(Who who, String reference) {
+  public Optional<List<PrivateNote>> list(TenantUser who, String reference) {
     return queries.ofCase(
         who,
         ReadKind.CASE,
@@ -58,19 +58,20 @@ public record NoteService(QueryRunner queries) {
                 : Optional.empty());
   }
 
-  private static List<OwnNote> notes(Request request, String caseId) {
+  private static List<PrivateNote> notes(RequestContext request, String caseId) {
     return of(request.tx(), request.partnership(), caseId, request.person());
   }
 
   /** Returns a person's notes on a case, for use in messages to that person only. */
-  public static List<OwnNote> of(Store.Tx tx, PartnershipId p, String caseId, PersonId person) {
-    return tx.ownNotes().of(p, caseId, person).stream()
-        .filter(row -> OwnNote.isOne(row.about()))
-        .map(OwnNote::of)
+  public static List<PrivateNote> of(
+      Store.Tx tx, PartnershipId partnership, String caseId, PersonId person) {
+    return tx.ownNotes().of(partnership, caseId, person).stream()
+        .filter(row -> PrivateNote.isNoteKey(row.about()))
+        .map(PrivateNote::of)
         .sorted(
-            Comparator.comparing((OwnNote note) -> !note.isOpen())
+            Comparator.comparing((PrivateNote note) -> !note.isOpen())
                 .thenComparing(note -> note.isOpen() ? note.by().orElseThrow() : LocalDate.EPOCH)
-                .thenComparing(OwnNote::at, Comparator.reverseOrder()))
+                .thenComparing(PrivateNote::at, Comparator.reverseOrder()))
         .toList();
   }
 
@@ -78,26 +79,32 @@ public record NoteService(QueryRunner queries) {
    * Creates or replaces a note. Blank text deletes it. Returns empty if the case is inaccessible or
    * read-only, the id is invalid or the note limit is reached.
    */
-  public Optional<List<OwnNote>> keep(
-      Who who, String reference, String id, String text, Optional<LocalDate> by, boolean done) {
+  public Optional<List<PrivateNote>> save(
+      TenantUser who,
+      String reference,
+      String id,
+      String text,
+      Optional<LocalDate> by,
+      boolean done) {
     return queries.ofCase(
         who,
         ReadKind.CASE,
         reference,
         (request, opened) -> {
-          List<OwnNote> before = notes(request, opened.row().id());
+          List<PrivateNote> before = notes(request, opened.row().id());
           boolean room =
-              before.size() < MOST || before.stream().anyMatch(note -> note.id().equals(id));
+              before.size() < MAX_NOTES || before.stream().anyMatch(note -> note.id().equals(id));
           boolean erased =
               opened.journal().entries().stream().anyMatch(e -> e.what() instanceof RetentionEnded);
           if ((request.caller().closed() && !text.isBlank())
               || erased
               || !opened.undeclared().isEmpty()
               || !room
-              || !fits(id)) {
+              || !isValidId(id)) {
             return Optional.empty();
           }
-          OwnNote note = new OwnNote(id, text.strip(), request.now(), by, by.isPresent() && done);
+          PrivateNote note =
+              new PrivateNote(id, text.strip(), request.now(), by, by.isPresent() && done);
           request
               .tx()
               .ownNotes()
@@ -108,7 +115,7 @@ public record NoteService(QueryRunner queries) {
                       request.person(),
                       note.about(),
                       note.at(),
-                      Octets.utf8(note.text()),
+                      ByteString.utf8(note.text()),
                       note.by(),
                       note.done()));
           return Optional.of(notes(request, opened.row().id()));
@@ -116,27 +123,29 @@ public record NoteService(QueryRunner queries) {
   }
 
   /** Returns the user's open tasks across all cases, earliest due first. */
-  public List<OwnTask> tasks(Who who) {
+  public List<PrivateTask> tasks(TenantUser who) {
     return queries.read(who, NoteService::tasks).orElse(List.of());
   }
 
   /** Returns the caller's open tasks within an existing request. */
-  public static List<OwnTask> tasks(Request request) {
-    OpenTo to =
-        OpenTo.of(
-            Engine.standing(
+  public static List<PrivateTask> tasks(RequestContext request) {
+    AccessScope to =
+        AccessScope.of(
+            Engine.accessProfile(
                 request.data().history(),
                 request.data().appointments(),
                 request.person(),
                 request.now()));
     return request.tx().ownNotes().tasks(request.partnership(), to, Integer.MAX_VALUE).stream()
-        .map(OwnTask::of)
+        .map(PrivateTask::of)
         .toList();
   }
 
   /** Deletes the notes of people who have had no role in the partnership for a week. */
-  public int forgetOfThoseWhoLeft(PartnershipId p) {
-    LocalDate day = Civil.dayOf(queries.now()).minusDays(KEPT);
-    return queries.store().untilDone(tx -> tx.ownNotes().forgetOfThoseWhoLeft(p, day));
+  public int purgeLeavers(PartnershipId partnership) {
+    LocalDate day = LondonTime.dayOf(queries.now()).minusDays(GRACE_DAYS);
+    return queries
+        .store()
+        .inTransactionWithRetry(tx -> tx.ownNotes().deleteForLeavers(partnership, day));
   }
 }

@@ -25,22 +25,22 @@ import org.candour.printing.Passage;
  */
 public record PackView(
     Caller caller,
-    PackOf of,
+    PackTarget of,
     Optional<CaseView> inCase,
     Optional<MeetingView> atMeeting,
     int number,
     int last,
     Instant made,
-    Cover cover,
+    PackCover cover,
     int pages,
     List<Part> parts,
-    Optional<Making> file) {
+    Optional<Progress> file) {
   public PackView {
     parts = List.copyOf(parts);
   }
 
   /** The progress of PDF generation. */
-  public record Making(
+  public record Progress(
       State state, int done, int parts, int percent, Optional<PackFailure> failure) {}
 
   /** Returns whether the layout is fixed, so that the pack can be read. */

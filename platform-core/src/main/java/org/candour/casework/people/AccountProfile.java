@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.candour.criteria.Value;
-import org.candour.engine.people.WorkAddress;
-import org.candour.journal.Happening.AccountConfirmationRequested;
+import org.candour.engine.people.WorkEmailValidator;
+import org.candour.journal.JournalEvent.AccountConfirmationRequested;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -68,7 +68,7 @@ public record AccountProfile(Optional<String> name, Optional<String> email, Assu
       case VERIFIED ->
           email.isPresent()
               && invitedAddress.isPresent()
-              && WorkAddress.same(email.get(), invitedAddress.get());
+              && WorkEmailValidator.same(email.get(), invitedAddress.get());
     };
   }
 

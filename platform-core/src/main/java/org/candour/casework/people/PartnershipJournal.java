@@ -9,43 +9,43 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.casework.command.Command;
-import org.candour.casework.journal.ErasedValues;
-import org.candour.casework.journal.HoldingRows;
+import org.candour.casework.journal.AppointmentRowMapper;
 import org.candour.casework.journal.JournalWriter;
-import org.candour.casework.request.Change;
+import org.candour.casework.journal.PersonalValueEraser;
+import org.candour.casework.request.CommandContext;
 import org.candour.casework.request.PartnershipData;
-import org.candour.casework.request.Request;
+import org.candour.casework.request.RequestContext;
 import org.candour.casework.store.Ids;
 import org.candour.casework.store.PersonRow;
 import org.candour.casework.store.Store;
 import org.candour.criteria.Value;
 import org.candour.engine.Engine;
 import org.candour.engine.people.AccountRequest;
-import org.candour.engine.people.Held;
+import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.people.ContactDetails;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.engine.people.Reach;
 import org.candour.engine.people.Roster;
-import org.candour.engine.people.WorkAddress;
+import org.candour.engine.people.WorkEmailValidator;
 import org.candour.engine.ruling.Proposal;
 import org.candour.framework.Framework;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.AccountConfirmed;
-import org.candour.journal.Happening.AccountDeclined;
-import org.candour.journal.Happening.Appointed;
-import org.candour.journal.Happening.AppointmentEnded;
-import org.candour.journal.Happening.Corrected;
-import org.candour.journal.Happening.HowToReach;
-import org.candour.journal.Happening.InvitationAccepted;
-import org.candour.journal.Happening.InvitationWithdrawn;
-import org.candour.journal.Happening.PersonInvited;
-import org.candour.journal.Happening.PersonNamed;
-import org.candour.journal.Subject;
-import org.candour.proof.Octets;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.AccountConfirmed;
+import org.candour.journal.JournalEvent.AccountDeclined;
+import org.candour.journal.JournalEvent.Appointed;
+import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.HowToReach;
+import org.candour.journal.JournalEvent.InvitationAccepted;
+import org.candour.journal.JournalEvent.InvitationWithdrawn;
+import org.candour.journal.JournalEvent.PersonInvited;
+import org.candour.journal.JournalEvent.PersonNamed;
+import org.candour.journal.JournalSubject;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
-import org.candour.time.On;
+import org.candour.time.LondonTime;
+import org.candour.time.OnDate;
 
 /**
  * Appends to a partnership's own journal within a transaction, and updates the people and
@@ -57,13 +57,13 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   /** The text shown in place of an erased name. */
   static final String NAME_ERASED = "Name erased";
 
-  public static PartnershipJournal of(Request request) {
+  public static PartnershipJournal of(RequestContext request) {
     return new PartnershipJournal(
         request.partnership(), request.tx(), request.data(), request.now());
   }
 
   public PartnershipData.Journal journal() {
-    return data.journal(Subject.ofPartnership(p.value()), Ids.ofPartnership(p));
+    return data.journal(JournalSubject.ofPartnership(p.value()), Ids.ofPartnership(p));
   }
 
   Roster roster() {
@@ -74,16 +74,16 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   public PartnershipData.Journal append(
       PartnershipData.Journal journal, Proposal proposal, boolean founding, Framework framework) {
     Proposal next = proposal.notBefore(journal.entries());
-    List<Entry> entries =
-        Change.admitted(
-            Engine.admit(
-                data.peopleFile(Subject.ofPartnership(p.value()), journal, founding), next));
-    Octets head =
+    List<JournalEntry> entries =
+        CommandContext.requireAccepted(
+            Engine.validate(
+                data.peopleFile(JournalSubject.ofPartnership(p.value()), journal, founding), next));
+    ByteString head =
         new JournalWriter(p, tx, now)
             .append(Ids.ofPartnership(p), entries, journal.head(), framework);
-    List<Entry> all = new ArrayList<>(journal.entries());
+    List<JournalEntry> all = new ArrayList<>(journal.entries());
     all.addAll(entries);
-    return derived(journal, new PartnershipData.Journal(all, head));
+    return projected(journal, new PartnershipData.Journal(all, head));
   }
 
   /**
@@ -93,18 +93,19 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   public PartnershipData.Journal erase(
       PartnershipData.Journal journal, Proposal proposal, Framework framework) {
     append(journal, proposal, false, framework);
-    new ErasedValues(p, tx).remove(Ids.ofPartnership(p), journal.entries(), proposal.what(), now);
-    return derived(journal, journal());
+    new PersonalValueEraser(p, tx)
+        .remove(Ids.ofPartnership(p), journal.entries(), proposal.what(), now);
+    return projected(journal, journal());
   }
 
   /** Updates the projections after an automatic erasure. */
-  public void erasedSince(PartnershipData.Journal before) {
-    derived(before, journal());
+  public void reprojectAfterErasure(PartnershipData.Journal before) {
+    projected(before, journal());
   }
 
-  private PartnershipData.Journal derived(
+  private PartnershipData.Journal projected(
       PartnershipData.Journal before, PartnershipData.Journal after) {
-    derive(
+    project(
         Engine.roster(before.entries(), Instant.MAX), Engine.roster(after.entries(), Instant.MAX));
     return after;
   }
@@ -112,7 +113,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   /**
    * Updates the rows that lists and permission checks read. This is the only code that writes them.
    */
-  private void derive(Roster before, Roster after) {
+  private void project(Roster before, Roster after) {
     after
         .names()
         .forEach(
@@ -120,39 +121,43 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
               PersonRow row = row(after, person, name);
               Value then = before.names().get(person);
               if (then == null || !row.equals(row(before, person, then))) {
-                tx.appointments().know(p, row);
+                tx.appointments().upsertPerson(p, row);
               }
             });
     // an appointment for a pending invitation is in no list and grants no permissions
     after.held().stream()
-        .filter(held -> !held.waits())
-        .forEach(held -> derive(before.appointment(held.id()).filter(was -> !was.waits()), held));
+        .filter(held -> !held.awaitsAcceptance())
+        .forEach(
+            held ->
+                project(
+                    before.appointment(held.id()).filter(was -> !was.awaitsAcceptance()), held));
   }
 
-  private void derive(Optional<Held> was, Held held) {
+  private void project(Optional<AppointmentStatus> was, AppointmentStatus held) {
     if (was.isEmpty()) {
-      tx.appointments().appoint(p, HoldingRows.row(held));
-    } else if (!Objects.equals(HoldingRows.row(was.get()), HoldingRows.row(held))) {
-      tx.appointments().change(p, HoldingRows.row(held));
+      tx.appointments().appoint(p, AppointmentRowMapper.row(held));
+    } else if (!Objects.equals(
+        AppointmentRowMapper.row(was.get()), AppointmentRowMapper.row(held))) {
+      tx.appointments().change(p, AppointmentRowMapper.row(held));
     }
   }
 
   private static PersonRow row(Roster roster, PersonId person, Value name) {
-    Reach reach = roster.reach(person);
+    ContactDetails reach = roster.contactDetails(person);
     return new PersonRow(
-        person, shown(name), roster.address(person), reach.telephone(), reach.cover());
+        person, displayName(name), roster.address(person), reach.telephone(), reach.cover());
   }
 
   /**
    * Returns the display name, or a placeholder if it was erased. The person and their appointments
    * remain.
    */
-  static String shown(Value name) {
+  static String displayName(Value name) {
     return name.open() instanceof Value.Text text ? text.text() : NAME_ERASED;
   }
 
   /** Returns the events for a command, which are appended together. */
-  List<Happening> happenings(Command.OnPeople command) {
+  List<JournalEvent> toEvents(Command.OnPeople command) {
     if (command instanceof Command.ConfirmAccount confirm) {
       return decision(
           new AccountConfirmed(confirm.request()),
@@ -165,12 +170,14 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
           decline.request(),
           request -> new PersonInvited(request.invited()));
     }
-    return command instanceof Command.InvitePerson it ? invited(it) : List.of(happening(command));
+    return command instanceof Command.InvitePerson invitePerson
+        ? invited(invitePerson)
+        : List.of(toEvent(command));
   }
 
   /** A decision on an account and its effect. Without a pending request the engine refuses it. */
-  private List<Happening> decision(
-      Happening decision, long place, Function<AccountRequest, Happening> effect) {
+  private List<JournalEvent> decision(
+      JournalEvent decision, long place, Function<AccountRequest, JournalEvent> effect) {
     return roster()
         .accountRequest(place)
         .filter(AccountRequest::isPending)
@@ -179,87 +186,107 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   }
 
   /** Records the invitee under a provisional id, which is used until they accept. */
-  private List<Happening> invited(Command.InvitePerson it) {
-    PersonId person = InvitedPerson.called(Ids.next(now));
-    List<Happening> all = new ArrayList<>();
-    all.add(named(new Command.NamePerson(person, it.name(), Optional.of(it.address()))));
+  private List<JournalEvent> invited(Command.InvitePerson invitePerson) {
+    PersonId person = InvitedPerson.provisionalId(Ids.next(now));
+    List<JournalEvent> all = new ArrayList<>();
+    all.add(
+        named(
+            new Command.NamePerson(
+                person, invitePerson.name(), Optional.of(invitePerson.address()))));
     all.add(new PersonInvited(person));
-    if (it.telephone().isPresent()) {
-      all.add(reached(new Command.SayHowToReach(person, it.telephone(), Optional.empty())));
+    if (invitePerson.telephone().isPresent()) {
+      all.add(
+          contactDetailsEvent(
+              new Command.SayHowToReach(person, invitePerson.telephone(), Optional.empty())));
     }
     all.add(
         appointed(
             new Command.Appoint(
-                person, it.agency(), it.holding(), it.from(), it.until(), it.answers())));
+                person,
+                invitePerson.agency(),
+                invitePerson.holding(),
+                invitePerson.from(),
+                invitePerson.until(),
+                invitePerson.answers())));
     return all;
   }
 
-  private static Happening reached(Command.SayHowToReach it) {
-    Map<String, Value> said = new HashMap<>();
-    it.telephone()
+  private static JournalEvent contactDetailsEvent(Command.SayHowToReach sayHowToReach) {
+    Map<String, Value> answers = new HashMap<>();
+    sayHowToReach
+        .telephone()
         .map(String::strip)
         .filter(number -> !number.isEmpty())
-        .ifPresent(number -> said.put(HowToReach.TELEPHONE, new Value.Text(number)));
-    it.cover()
+        .ifPresent(number -> answers.put(HowToReach.TELEPHONE, new Value.Text(number)));
+    sayHowToReach
+        .cover()
         .ifPresent(
             cover -> {
-              said.put(HowToReach.COVERED_BY, new Value.Text(cover.by().value()));
-              said.put(HowToReach.COVERED_FROM, new Value.Moment(new On(cover.from())));
-              said.put(HowToReach.COVERED_UNTIL, new Value.Moment(new On(cover.until())));
+              answers.put(HowToReach.COVERED_BY, new Value.Text(cover.by().value()));
+              answers.put(HowToReach.COVERED_FROM, new Value.Moment(new OnDate(cover.from())));
+              answers.put(HowToReach.COVERED_UNTIL, new Value.Moment(new OnDate(cover.until())));
             });
-    return new HowToReach(it.person(), said);
+    return new HowToReach(sayHowToReach.person(), answers);
   }
 
-  private Happening happening(Command.OnPeople command) {
-    if (command instanceof Command.NamePerson it) {
-      return named(it);
+  private JournalEvent toEvent(Command.OnPeople command) {
+    if (command instanceof Command.NamePerson namePerson) {
+      return named(namePerson);
     }
-    if (command instanceof Command.InviteAgain it) {
-      return new PersonInvited(it.person());
+    if (command instanceof Command.InviteAgain inviteAgain) {
+      return new PersonInvited(inviteAgain.person());
     }
-    if (command instanceof Command.WithdrawInvitation it) {
-      return new InvitationWithdrawn(it.person());
+    if (command instanceof Command.WithdrawInvitation withdrawInvitation) {
+      return new InvitationWithdrawn(withdrawInvitation.person());
     }
-    if (command instanceof Command.SayHowToReach it) {
-      return reached(it);
+    if (command instanceof Command.SayHowToReach sayHowToReach) {
+      return contactDetailsEvent(sayHowToReach);
     }
-    if (command instanceof Command.Appoint it) {
-      return appointed(it);
+    if (command instanceof Command.Appoint appoint) {
+      return appointed(appoint);
     }
-    if (command instanceof Command.EndAppointment it) {
+    if (command instanceof Command.EndAppointment endAppointment) {
       return new AppointmentEnded(
-          it.appointment(),
-          it.until().orElse(Civil.dayOf(now)),
-          it.until().isEmpty(),
-          it.because(),
-          it.reason()
+          endAppointment.appointment(),
+          endAppointment.until().orElse(LondonTime.dayOf(now)),
+          endAppointment.until().isEmpty(),
+          endAppointment.because(),
+          endAppointment
+              .reason()
               .<Map<String, Value>>map(r -> Map.of(REASON, new Value.Text(r)))
               .orElse(Map.of()));
     }
-    Command.WithdrawAppointment it = (Command.WithdrawAppointment) command;
+    Command.WithdrawAppointment withdrawAppointment = (Command.WithdrawAppointment) command;
     Map<String, Value> answers = new HashMap<>();
     answers.put(Corrected.WITHDRAWN, new Value.YesNo(true));
-    if (!it.reason().isBlank()) {
-      answers.put(REASON, new Value.Text(it.reason()));
+    if (!withdrawAppointment.reason().isBlank()) {
+      answers.put(REASON, new Value.Text(withdrawAppointment.reason()));
     }
-    return new Corrected(it.place(), Corrected.WITHDRAWN, answers);
+    return new Corrected(withdrawAppointment.place(), Corrected.WITHDRAWN, answers);
   }
 
-  Happening named(Command.NamePerson it) {
-    Map<String, Value> said = new HashMap<>();
-    said.put(PersonNamed.NAME, new Value.Text(it.name()));
-    it.address()
-        .map(WorkAddress::meant)
+  JournalEvent named(Command.NamePerson namePerson) {
+    Map<String, Value> answers = new HashMap<>();
+    answers.put(PersonNamed.NAME, new Value.Text(namePerson.name()));
+    namePerson
+        .address()
+        .map(WorkEmailValidator::extract)
         .ifPresent(
             address ->
-                said.put(
+                answers.put(
                     PersonNamed.ADDRESS,
                     address.isEmpty() ? new Value.NotKnown() : new Value.Text(address)));
-    return new PersonNamed(it.person(), said);
+    return new PersonNamed(namePerson.person(), answers);
   }
 
-  Happening appointed(Command.Appoint it) {
+  JournalEvent appointed(Command.Appoint appoint) {
     return new Appointed(
-        Ids.next(now), it.person(), it.agency(), it.holding(), it.from(), it.until(), it.answers());
+        Ids.next(now),
+        appoint.person(),
+        appoint.agency(),
+        appoint.holding(),
+        appoint.from(),
+        appoint.until(),
+        appoint.answers());
   }
 }

@@ -5,42 +5,42 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.journal.ErasedValues;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.journal.PersonalValueEraser;
 import org.candour.casework.mail.AccountRequestNotifier;
-import org.candour.casework.mail.PersonLinks;
-import org.candour.casework.mail.Telling;
-import org.candour.casework.request.Change;
+import org.candour.casework.mail.InvitationLinkIssuer;
+import org.candour.casework.mail.MailEnqueuer;
+import org.candour.casework.request.CommandContext;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.PartnershipData;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Undone;
-import org.candour.casework.secret.MadeLink;
+import org.candour.casework.request.RollbackException;
+import org.candour.casework.secret.IssuedInvitationLink;
 import org.candour.casework.store.opening.SandboxId;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
-import org.candour.journal.Happening.ValuesErased;
+import org.candour.journal.JournalEvent.ValuesErased;
 import org.candour.rule.Reason;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /** Commands and queries on a partnership's people and appointments. */
 public record PeopleService(CommandRunner runner, QueryRunner queries) {
-  private static final Reason NOBODY_REAL =
+  private static final Reason SANDBOX_INVITATION_REFUSED =
       Reason.integrity("person", "Nobody is invited into a sandbox: its people are invented.")
-          .toMend("Invite them to the partnership itself.");
+          .withRemedy("Invite them to the partnership itself.");
 
   /**
    * Returns the people and their appointments, with the seats on the given day or today. Empty if
    * the user has no role in the partnership.
    */
-  public Optional<PeopleView> view(Who who, Optional<LocalDate> day) {
-    return queries.read(who, request -> new PeopleViews(request).on(day));
+  public Optional<PeopleView> view(TenantUser who, Optional<LocalDate> day) {
+    return queries.read(who, request -> new PeopleViewBuilder(request).on(day));
   }
 
   /** How many accounts are waiting for this user's decision; 0 outside the business unit. */
-  public int accountsToConfirm(Who who) {
+  public int accountsToConfirm(TenantUser who) {
     return queries
         .read(
             who,
@@ -52,7 +52,8 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Executes a command on the partnership's people. */
-  public Outcome<PeopleView> on(Who who, Command.OnPeople command, Terms terms) {
+  public Outcome<PeopleView> execute(
+      TenantUser who, Command.OnPeople command, CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -60,20 +61,20 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
         Optional.empty(),
         change -> {
           PartnershipJournal own = PartnershipJournal.of(change.request());
-          PeopleViews views = new PeopleViews(change.request());
+          PeopleViewBuilder views = new PeopleViewBuilder(change.request());
           PartnershipData.Journal journal = own.journal();
-          LocalDate today = Civil.dayOf(change.now());
-          if (change.stale(command, journal.head())) {
-            throw new Undone(new Outcome.Changed<>(views.of(journal, today)));
+          LocalDate today = LondonTime.dayOf(change.now());
+          if (change.isStale(command, journal.head())) {
+            throw new RollbackException(new Outcome.Changed<>(views.of(journal, today)));
           }
-          PartnershipData.Journal after = after(own, change, journal, command);
-          change.data().forgetNames();
+          PartnershipData.Journal after = apply(own, change, journal, command);
+          change.data().invalidateNames();
           PeopleView view = views.of(after, today);
           if (command instanceof Command.ConfirmAccount confirm) {
             notifyConfirmed(change, view.roster(), confirm.request());
           }
           return new CommandRunner.Written<>(
-              invited(change, view, command).map(view::handing).orElse(view), "people");
+              deliverInvitation(change, view, command).map(view::withLink).orElse(view), "people");
         },
         where ->
             view(who, Optional.empty())
@@ -81,29 +82,29 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
                 .orElseGet(() -> new Outcome.NotFound<>("partnership")));
   }
 
-  private static PartnershipData.Journal after(
+  private static PartnershipData.Journal apply(
       PartnershipJournal own,
-      Change change,
+      CommandContext change,
       PartnershipData.Journal journal,
       Command.OnPeople command) {
-    if (command instanceof Command.Erase it) {
-      ValuesErased what = ErasedValues.what(it, journal.entries());
+    if (command instanceof Command.Erase erase) {
+      ValuesErased what = PersonalValueEraser.toEvent(erase, journal.entries());
       return own.erase(journal, change.proposal(List.of(what)), change.caller().framework());
     }
     return own.append(
-        journal, change.proposal(own.happenings(command)), false, change.caller().framework());
+        journal, change.proposal(own.toEvents(command)), false, change.caller().framework());
   }
 
-  private static void notifyConfirmed(Change change, Roster roster, long place) {
+  private static void notifyConfirmed(CommandContext change, Roster roster, long place) {
     roster
         .accountRequest(place)
         .filter(request -> roster.address(request.account()).isPresent())
-        .ifPresent(new AccountRequestNotifier(Telling.of(change.request()))::confirmed);
+        .ifPresent(new AccountRequestNotifier(MailEnqueuer.of(change.request()))::confirmed);
   }
 
   /** Emails the link to a new invitee, or returns it for the inviter to pass on. */
-  private static Optional<MadeLink> invited(
-      Change change, PeopleView view, Command.OnPeople command) {
+  private static Optional<IssuedInvitationLink> deliverInvitation(
+      CommandContext change, PeopleView view, Command.OnPeople command) {
     boolean handsOver =
         (command instanceof Command.InvitePerson first && first.handOver())
             || (command instanceof Command.InviteAgain again && again.handOver())
@@ -113,18 +114,20 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
         || command instanceof Command.DeclineAccount)) {
       return Optional.empty();
     }
-    if (SandboxId.is(change.partnership())) {
-      throw new Undone(new Outcome.Refused<>(List.of(NOBODY_REAL)));
+    if (SandboxId.isSandbox(change.partnership())) {
+      throw new RollbackException(new Outcome.Refused<>(List.of(SANDBOX_INVITATION_REFUSED)));
     }
-    InvitedPerson its =
+    InvitedPerson invitedPerson =
         view.roster().invited().values().stream()
             .max(Comparator.comparing(InvitedPerson::place))
             .orElseThrow();
-    PersonLinks links = new PersonLinks(Telling.of(change.request()));
+    InvitationLinkIssuer links = new InvitationLinkIssuer(MailEnqueuer.of(change.request()));
     if (handsOver) {
-      return Optional.of(links.made(its, view.names().getOrDefault(its.person().value(), "")));
+      return Optional.of(
+          links.issue(
+              invitedPerson, view.names().getOrDefault(invitedPerson.person().value(), "")));
     }
-    links.send(its);
+    links.send(invitedPerson);
     return Optional.empty();
   }
 }

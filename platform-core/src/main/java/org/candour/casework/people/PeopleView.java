@@ -5,10 +5,10 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.secret.MadeLink;
+import org.candour.casework.secret.IssuedInvitationLink;
 import org.candour.engine.people.Roster;
-import org.candour.engine.people.Unheld;
 import org.candour.engine.people.Vacancy;
+import org.candour.engine.people.VacantAgencyPost;
 import org.candour.framework.Framework;
 import org.candour.tenancy.PersonId;
 
@@ -31,12 +31,12 @@ public record PeopleView(
     Instant now,
     Roster roster,
     List<Vacancy> vacancies,
-    List<Unheld> unheld,
+    List<VacantAgencyPost> unheld,
     Map<String, String> names,
     boolean manages,
     boolean audits,
     Map<PersonId, Instant> tried,
-    Optional<MadeLink> link,
+    Optional<IssuedInvitationLink> link,
     String tag) {
   public PeopleView {
     vacancies = List.copyOf(vacancies);
@@ -46,7 +46,7 @@ public record PeopleView(
   }
 
   /** Returns a copy with an invitation link, which is shown only once. */
-  PeopleView handing(MadeLink made) {
+  PeopleView withLink(IssuedInvitationLink made) {
     return new PeopleView(
         framework,
         on,

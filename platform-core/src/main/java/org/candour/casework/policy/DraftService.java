@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.QueryRunner;
 import org.candour.casework.store.policy.DraftRow;
@@ -21,12 +21,12 @@ import org.candour.casework.store.policy.PolicyText;
 public record DraftService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns the open draft, or empty if there is none or the user may not see it. */
-  public Optional<DraftView> open(Who who) {
+  public Optional<DraftView> open(TenantUser who) {
     return read(who, drafts -> drafts.open().map(drafts::view));
   }
 
   /** Returns a draft by id, while its text is retained. */
-  public Optional<DraftView> draft(Who who, String id) {
+  public Optional<DraftView> draft(TenantUser who, String id) {
     return read(
         who,
         drafts ->
@@ -37,22 +37,22 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns all drafts, newest first. */
-  public List<DraftRow> all(Who who) {
+  public List<DraftRow> all(TenantUser who) {
     return read(who, drafts -> Optional.of(drafts.all())).orElse(List.of());
   }
 
   /** Returns the set-aside drafts, newest first. */
-  public List<AsideDraft> aside(Who who) {
-    return read(who, drafts -> Optional.of(AsideDraft.all(drafts))).orElse(List.of());
+  public List<SetAsideDraftView> aside(TenantUser who) {
+    return read(who, drafts -> Optional.of(SetAsideDraftView.all(drafts))).orElse(List.of());
   }
 
   /** Returns whether the caller may see drafts. */
-  public boolean sees(Who who) {
+  public boolean maySeeDrafts(TenantUser who) {
     return read(who, drafts -> Optional.of(true)).orElse(false);
   }
 
   /** Returns the text of one revision of a draft. */
-  public Optional<PolicyText> text(Who who, String id, int revision) {
+  public Optional<PolicyText> text(TenantUser who, String id, int revision) {
     return read(who, drafts -> drafts.text(id, revision));
   }
 
@@ -61,9 +61,10 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
    *
    * @param made substitutes the file into a text; returns empty if the text has no place for it
    */
-  public OlderText older(
-      Who who, DraftView draft, Function<PolicyText, Optional<PolicyText>> made) {
-    return read(who, drafts -> Optional.of(new FileDesk(drafts).on(draft.draft(), made)))
+  public PolicyImportResult mergeImport(
+      TenantUser who, DraftView draft, Function<PolicyText, Optional<PolicyText>> made) {
+    return read(
+            who, drafts -> Optional.of(new PolicyFileImporter(drafts).merge(draft.draft(), made)))
         .orElseThrow();
   }
 
@@ -73,24 +74,25 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
    *
    * @param shown the revision shown in the form
    */
-  public Optional<OlderText> older(
-      Who who, DraftView draft, int shown, Function<PolicyText, Optional<PolicyText>> made) {
-    return read(who, drafts -> new FileDesk(drafts).over(draft.draft(), shown, made));
+  public Optional<PolicyImportResult> mergeImport(
+      TenantUser who, DraftView draft, int shown, Function<PolicyText, Optional<PolicyText>> made) {
+    return read(
+        who, drafts -> new PolicyFileImporter(drafts).mergeOverForm(draft.draft(), shown, made));
   }
 
   /** A query on the drafts. */
   @FunctionalInterface
-  private interface Wanted<T> {
-    Optional<T> of(DraftDesk drafts);
+  private interface DraftQuery<T> {
+    Optional<T> of(DraftQueries drafts);
   }
 
-  private <T> Optional<T> read(Who who, Wanted<T> wanted) {
+  private <T> Optional<T> read(TenantUser who, DraftQuery<T> wanted) {
     return queries
         .read(
             who,
             request -> {
-              DraftDesk desk = DraftDesk.of(request, queries.policies());
-              return desk.sees() ? wanted.of(desk) : Optional.<T>empty();
+              DraftQueries desk = DraftQueries.of(request, queries.policies());
+              return desk.maySeeDrafts() ? wanted.of(desk) : Optional.<T>empty();
             })
         .flatMap(found -> found);
   }
@@ -100,7 +102,8 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
    * is saved and the result is {@link Outcome.Changed}, with the newest draft and the merge
    * conflicts.
    */
-  public Outcome<DraftView> on(Who who, Command.OnPolicy command, Terms terms) {
+  public Outcome<DraftView> execute(
+      TenantUser who, Command.OnPolicy command, CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -108,7 +111,8 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
         Optional.empty(),
         change -> {
           DraftView after =
-              new DraftWriter(DraftDesk.of(change.request(), queries.policies())).does(command);
+              new DraftCommandHandler(DraftQueries.of(change.request(), queries.policies()))
+                  .execute(command);
           return new CommandRunner.Written<>(after, after.draft().id());
         },
         where ->

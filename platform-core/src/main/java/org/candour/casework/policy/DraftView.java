@@ -3,11 +3,11 @@ package org.candour.casework.policy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.request.PolicyTextService;
 import org.candour.casework.store.policy.DraftRow;
 import org.candour.casework.store.policy.PolicyText;
 import org.candour.casework.store.policy.RevisionRow;
-import org.candour.journal.Entry;
+import org.candour.journal.JournalEntry;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -30,8 +30,8 @@ public record DraftView(
     Map<String, String> names,
     int base,
     Optional<Integer> following,
-    List<Entry> returned,
-    List<PolicyTexts.Clash> clashes) {
+    List<JournalEntry> returned,
+    List<PolicyTextService.MergeConflict> clashes) {
   public DraftView {
     revisions = List.copyOf(revisions);
     names = Map.copyOf(names);
@@ -63,11 +63,11 @@ public record DraftView(
 
   /** Returns whether the person is one of the authors. */
   public boolean isBy(PersonId person) {
-    return revisions.stream().anyMatch(one -> one.by().equals(person));
+    return revisions.stream().anyMatch(revisionRow -> revisionRow.by().equals(person));
   }
 
   /** Returns a copy with the unsaved text and the merge conflicts that prevented saving it. */
-  public DraftView against(PolicyText wanted, List<PolicyTexts.Clash> parts) {
+  public DraftView withConflicts(PolicyText wanted, List<PolicyTextService.MergeConflict> parts) {
     return new DraftView(draft, wanted, revisions, names, base, following, returned, parts);
   }
 }

@@ -16,17 +16,17 @@ import org.candour.casework.store.policy.PolicyText;
  * @param bundledVersion the bundled version that it derives from
  */
 record OutdatedPolicy(int version, PolicyText policy, int bundledVersion) {
-  static Optional<OutdatedPolicy> of(DraftDesk desk) {
+  static Optional<OutdatedPolicy> of(DraftQueries desk) {
     Store.Partnerships partnerships = desk.request().tx().partnerships();
-    Set<Integer> withdrawn = partnerships.withdrawn(desk.p());
+    Set<Integer> withdrawn = partnerships.withdrawn(desk.partnership());
     List<StoredFramework> latestFirst =
-        partnerships.frameworks(desk.p()).stream()
+        partnerships.frameworks(desk.partnership()).stream()
             .filter(stored -> !withdrawn.contains(stored.version()))
             .sorted(Comparator.comparing(StoredFramework::inForceFrom).reversed())
             .toList();
     List<String> texts = latestFirst.stream().map(stored -> stored.text().utf8()).toList();
     return desk.texts()
-        .outdatedBundledVersion(desk.p(), texts)
+        .outdatedBundledVersion(desk.partnership(), texts)
         .map(
             bundledVersion -> {
               StoredFramework latest = latestFirst.get(0);

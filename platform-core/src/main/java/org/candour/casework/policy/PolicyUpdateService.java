@@ -2,9 +2,9 @@ package org.candour.casework.policy;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.request.BundledUpdate;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.request.PolicyTextService;
 import org.candour.casework.request.QueryRunner;
 import org.candour.casework.store.policy.ChangedSentence;
 import org.candour.casework.store.policy.PolicyText;
@@ -30,13 +30,13 @@ public record PolicyUpdateService(QueryRunner queries) {
   }
 
   /** Whether there is an offer. This compares texts without parsing them, so it is cheap. */
-  public boolean isAvailable(Who who) {
+  public boolean isAvailable(TenantUser who) {
     return outdated(who).isPresent();
   }
 
   /** The offer with its differences, which are worked out outside the transaction. */
-  public Optional<Offer> offer(Who who) {
-    PolicyTexts texts = queries.policies().texts();
+  public Optional<Offer> offer(TenantUser who) {
+    PolicyTextService texts = queries.policies().texts();
     return outdated(who)
         .map(
             outdated -> {
@@ -51,13 +51,13 @@ public record PolicyUpdateService(QueryRunner queries) {
             });
   }
 
-  private Optional<OutdatedPolicy> outdated(Who who) {
+  private Optional<OutdatedPolicy> outdated(TenantUser who) {
     return queries
         .read(
             who,
             request ->
-                Optional.of(DraftDesk.of(request, queries.policies()))
-                    .filter(DraftDesk::sees)
+                Optional.of(DraftQueries.of(request, queries.policies()))
+                    .filter(DraftQueries::maySeeDrafts)
                     .flatMap(OutdatedPolicy::of))
         .flatMap(found -> found);
   }

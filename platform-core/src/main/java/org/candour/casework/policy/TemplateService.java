@@ -2,7 +2,7 @@ package org.candour.casework.policy;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.request.QueryRunner;
 
 /**
@@ -12,13 +12,13 @@ import org.candour.casework.request.QueryRunner;
 public record TemplateService(QueryRunner queries) {
 
   /** Returns all templates, starting with the one the policy was created from. */
-  public List<TemplateView> all(Who who) {
+  public List<TemplateView> all(TenantUser who) {
     return queries
-        .read(who, request -> DraftDesk.of(request, queries.policies()).templates())
+        .read(who, request -> DraftQueries.of(request, queries.policies()).templates())
         .orElse(List.of());
   }
 
-  public Optional<TemplateView> one(Who who, String id) {
-    return all(who).stream().filter(its -> its.id().equals(id)).findFirst();
+  public Optional<TemplateView> find(TenantUser who, String id) {
+    return all(who).stream().filter(templateView -> templateView.id().equals(id)).findFirst();
   }
 }

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.casework.store.policy.PolicyText;
 import org.candour.engine.people.ProposedVersion;
-import org.candour.journal.Entry;
-import org.candour.proof.Octets;
+import org.candour.journal.JournalEntry;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -32,20 +32,20 @@ import org.candour.tenancy.PersonId;
  */
 public record VersionView(
     int version,
-    Stands stands,
+    Status stands,
     LocalDate from,
     Optional<PolicyText> policy,
     int basedOn,
     int madeFrom,
     Optional<ProposedVersion> proposed,
-    List<Entry> answers,
+    List<JournalEntry> answers,
     Map<String, String> names,
     boolean approves,
     boolean withdraws,
     List<String> noted) {
 
   /** The status of a version. */
-  public enum Stands {
+  public enum Status {
     WAITS("Waits for approval"),
     RETURNED("Returned to be changed"),
     SCHEDULED("Approved, not in force yet"),
@@ -55,7 +55,7 @@ public record VersionView(
 
     private final String words;
 
-    Stands(String words) {
+    Status(String words) {
       this.words = words;
     }
 
@@ -64,7 +64,7 @@ public record VersionView(
       return this == SCHEDULED || this == IN_FORCE || this == REPLACED;
     }
 
-    public String words() {
+    public String label() {
       return words;
     }
   }
@@ -77,7 +77,7 @@ public record VersionView(
 
   /** Returns whether the version awaits approval or its effective date. */
   public boolean isAhead() {
-    return stands == Stands.WAITS || stands == Stands.SCHEDULED;
+    return stands == Status.WAITS || stands == Status.SCHEDULED;
   }
 
   /**
@@ -85,16 +85,17 @@ public record VersionView(
    * text.
    */
   public String sha256() {
-    return policy.map(its -> Octets.utf8(its.text()).sha256().hex()).orElse("");
+    return policy.map(policyText -> ByteString.utf8(policyText.text()).sha256().hex()).orElse("");
   }
 
   /** Returns the authors and the submitter, who may not approve the version. */
   public Set<PersonId> writers() {
     return proposed
         .map(
-            its ->
+            proposedVersion ->
                 Stream.concat(
-                        its.sent().writers().stream(), Stream.of(its.entry().stamp().by().person()))
+                        proposedVersion.sent().writers().stream(),
+                        Stream.of(proposedVersion.entry().stamp().by().person()))
                     .collect(Collectors.toUnmodifiableSet()))
         .orElse(Set.of());
   }
@@ -104,7 +105,7 @@ public record VersionView(
     return Stream.concat(
             writers().stream(),
             proposed.stream()
-                .flatMap(its -> its.answer().stream())
+                .flatMap(proposedVersion -> proposedVersion.answer().stream())
                 .map(answer -> answer.stamp().by().person()))
         .collect(Collectors.toUnmodifiableSet());
   }

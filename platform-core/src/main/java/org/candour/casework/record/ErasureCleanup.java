@@ -14,12 +14,12 @@ import org.candour.casework.store.StoredValue;
 import org.candour.casework.store.opening.SandboxRow;
 import org.candour.criteria.Value;
 import org.candour.engine.retention.MeetingRecords;
-import org.candour.engine.retention.RetentionStanding;
+import org.candour.engine.retention.RetentionStatus;
 import org.candour.framework.Framework;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Subject;
-import org.candour.pathway.Retention;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
+import org.candour.pathway.RetentionRules;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -29,25 +29,28 @@ import org.candour.tenancy.PartnershipId;
 public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   private static final Map<String, Value> CASE_ERASED =
       Map.of(
-          Happening.OfRecord.REASON, new Value.Text("It was about a case that has been erased."));
+          JournalEvent.OfRecord.REASON,
+          new Value.Text("It was about a case that has been erased."));
 
   /** Does whatever is outstanding in a partnership or sandbox. */
-  public void run(PartnershipId p) {
+  public void run(PartnershipId partnership) {
     if (queries
         .store()
-        .untilDone(tx -> tx.sandboxes().find(p))
+        .inTransactionWithRetry(tx -> tx.sandboxes().find(partnership))
         .filter(SandboxRow::closed)
         .isPresent()) {
-      eraseSandbox(p);
+      eraseSandbox(partnership);
     } else {
-      eraseCommentsOnErasedCases(p);
+      eraseCommentsOnErasedCases(partnership);
     }
   }
 
   /** Ignores holds, which are only practice here, and stores no reason, which would be personal. */
   private void eraseSandbox(PartnershipId sandbox) {
     for (String subject :
-        queries.store().untilDone(tx -> tx.erasures().subjectsWithPersonalValues(sandbox))) {
+        queries
+            .store()
+            .inTransactionWithRetry(tx -> tx.erasures().subjectsWithPersonalValues(sandbox))) {
       runner.found(
           sandbox,
           (data, tx, now) -> {
@@ -55,30 +58,32 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
                 tx.journals().values(sandbox, subject).stream()
                     .map(StoredValue::id)
                     .collect(Collectors.toSet());
-            return new OwnEntries(sandbox, tx, data, now).erase(subject, values, Map.of());
+            return new RestoreEntryWriter(sandbox, tx, data, now).erase(subject, values, Map.of());
           });
     }
     queries
         .store()
-        .untilDone(
+        .inTransactionWithRetry(
             tx -> {
               tx.erasures().deleteWorkingData(sandbox);
               return true;
             });
   }
 
-  private void eraseCommentsOnErasedCases(PartnershipId p) {
-    for (String body : runner.found(p, (data, tx, now) -> bodiesWithRetention(data))) {
+  private void eraseCommentsOnErasedCases(PartnershipId partnership) {
+    for (String body : runner.found(partnership, (data, tx, now) -> bodiesWithRetention(data))) {
       runner.found(
-          p,
+          partnership,
           (data, tx, now) -> {
             Set<String> comments = new HashSet<>();
-            List<Entry> journal = data.journal(Subject.ofBody(body), Ids.ofBody(body)).entries();
-            for (List<Entry> meeting : MeetingRecords.in(journal).values()) {
+            List<JournalEntry> journal =
+                data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+            for (List<JournalEntry> meeting : MeetingRecords.in(journal).values()) {
               comments.addAll(expiredComments(meeting, data));
             }
             return !comments.isEmpty()
-                && new OwnEntries(p, tx, data, now).erase(Ids.ofBody(body), comments, CASE_ERASED);
+                && new RestoreEntryWriter(partnership, tx, data, now)
+                    .erase(Ids.ofBody(body), comments, CASE_ERASED);
           });
     }
   }
@@ -86,7 +91,8 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   /** No case can have been erased where no version of the policy ever set a retention period. */
   private static List<String> bodiesWithRetention(PartnershipData data) {
     List<Framework> versions = data.history().versions();
-    if (versions.stream().allMatch(version -> version.retention().equals(Retention.notSet()))) {
+    if (versions.stream()
+        .allMatch(version -> version.retention().equals(RetentionRules.notSet()))) {
       return List.of();
     }
     return versions.stream()
@@ -95,12 +101,12 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
         .toList();
   }
 
-  private static List<String> expiredComments(List<Entry> meeting, PartnershipData data) {
+  private static List<String> expiredComments(List<JournalEntry> meeting, PartnershipData data) {
     List<String> expired = new ArrayList<>();
-    for (Entry entry : meeting) {
-      if (entry.what() instanceof Happening.MinutesAnswered
-          && RetentionStanding.hold(meeting).isEmpty()) {
-        RetentionStanding.personal(entry).stream()
+    for (JournalEntry entry : meeting) {
+      if (entry.what() instanceof JournalEvent.MinutesAnswered
+          && RetentionStatus.hold(meeting).isEmpty()) {
+        RetentionStatus.personal(entry).stream()
             .filter(comment -> hasExpired(entry, MeetingRecords.casesOf(comment, meeting), data))
             .forEach(comment -> expired.add(comment.value()));
       }
@@ -109,12 +115,12 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   }
 
   /** True if one of the cases was erased after the comment was made, and none is on hold. */
-  private static boolean hasExpired(Entry comment, Set<String> cases, PartnershipData data) {
-    List<List<Entry>> journals =
-        cases.stream().map(id -> data.journal(Subject.ofCase(id), id).entries()).toList();
-    return journals.stream().allMatch(journal -> RetentionStanding.hold(journal).isEmpty())
+  private static boolean hasExpired(JournalEntry comment, Set<String> cases, PartnershipData data) {
+    List<List<JournalEntry>> journals =
+        cases.stream().map(id -> data.journal(JournalSubject.ofCase(id), id).entries()).toList();
+    return journals.stream().allMatch(journal -> RetentionStatus.hold(journal).isEmpty())
         && journals.stream()
-            .flatMap(journal -> RetentionStanding.ended(journal).stream())
+            .flatMap(journal -> RetentionStatus.ended(journal).stream())
             .anyMatch(ended -> !ended.stamp().recorded().isBefore(comment.stamp().recorded()));
   }
 }

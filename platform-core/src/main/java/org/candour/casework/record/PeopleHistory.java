@@ -3,8 +3,8 @@ package org.candour.casework.record;
 import java.util.List;
 import org.candour.casework.people.PeopleView;
 import org.candour.casework.store.StoredEntry;
-import org.candour.journal.Entry;
-import org.candour.wording.PeopleEntryWords;
+import org.candour.journal.JournalEntry;
+import org.candour.wording.PartnershipEntryFormatter;
 
 /**
  * A partnership's own journal.
@@ -15,14 +15,15 @@ import org.candour.wording.PeopleEntryWords;
  * @param chainHolds whether every stored hash follows from its entry's bytes and the previous hash
  */
 public record PeopleHistory(
-    PeopleView people, List<Entry> entries, List<StoredEntry> stored, boolean chainHolds) {
+    PeopleView people, List<JournalEntry> entries, List<StoredEntry> stored, boolean chainHolds) {
   public PeopleHistory {
     entries = List.copyOf(entries);
     stored = List.copyOf(stored);
   }
 
   /** Returns a formatter for the entries. */
-  public PeopleEntryWords words() {
-    return new PeopleEntryWords(people.framework(), people.roster(), people.names(), entries);
+  public PartnershipEntryFormatter entryFormatter() {
+    return new PartnershipEntryFormatter(
+        people.framework(), people.roster(), people.names(), entries);
   }
 }

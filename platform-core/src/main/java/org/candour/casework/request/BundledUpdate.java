@@ -19,7 +19,7 @@ public record BundledUpdate(
     List<String> notes,
     String bundled,
     PolicyText merged,
-    List<PolicyTexts.Clash> conflicts) {
+    List<PolicyTextService.MergeConflict> conflicts) {
   public BundledUpdate {
     notes = List.copyOf(notes);
     conflicts = List.copyOf(conflicts);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.body.appointment.Appointment;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.engine.ruling.Authority;
 import org.candour.framework.Framework;
 import org.candour.rule.Reason;
@@ -20,7 +20,7 @@ import org.candour.rule.Reason;
  * @param closed whether the partnership is closed, and so read-only
  */
 public record Caller(
-    Who who,
+    TenantUser who,
     String name,
     List<String> capacities,
     Set<String> agencies,
@@ -31,13 +31,13 @@ public record Caller(
   /** The refusal for any write to a closed partnership. */
   public static final Reason CLOSED =
       Reason.authority("This partnership is closed. You can read everything, and add nothing.")
-          .toMend(
+          .withRemedy(
               "You can still end appointments and access, and erase data. For anything else, ask the"
                   + " operator to reopen it.");
 
   /** Creates a caller in an open partnership. */
   public Caller(
-      Who who,
+      TenantUser who,
       String name,
       List<String> capacities,
       Set<String> agencies,
@@ -48,7 +48,7 @@ public record Caller(
   }
 
   /** Resolves the user's current roles. Empty if they have none in the partnership. */
-  static Optional<Caller> of(Who who, PartnershipData data, Instant now) {
+  static Optional<Caller> of(TenantUser who, PartnershipData data, Instant now) {
     Authority authority = Authority.at(now, data.history(), data.appointments());
     List<Appointment> held = authority.held().heldBy(who.person(), authority.day());
     return authority
@@ -59,10 +59,10 @@ public record Caller(
                 new Caller(
                     who,
                     data.names().getOrDefault(who.person().value(), who.person().value()),
-                    Capacity.all(held, f),
+                    CapacityFormatter.all(held, f),
                     authority.held().agenciesOf(who.person(), authority.day()),
-                    authority.runs(who.person()),
-                    authority.scrutinises(who.person()),
+                    authority.isBusinessUnit(who.person()),
+                    authority.isScrutineer(who.person()),
                     f,
                     data.closed()));
   }
@@ -70,7 +70,7 @@ public record Caller(
   /**
    * Returns whether the user may see the access log, as the business unit and the scrutineer may.
    */
-  public boolean seesReadings() {
+  public boolean maySeeAccessLog() {
     return runs || scrutinises;
   }
 }

@@ -18,9 +18,11 @@ public class Clocks {
   }
 
   /** Returns the current time for a partnership. A sandbox's clock may run ahead. */
-  public static Instant now(InstantSource clock, PartnershipId p, Store.Tx tx) {
+  public static Instant now(InstantSource clock, PartnershipId partnership, Store.Tx tx) {
     Instant now = now(clock);
-    return SandboxId.is(p) ? now.plusSeconds(tx.sandboxes().ahead(p)) : now;
+    return SandboxId.isSandbox(partnership)
+        ? now.plusSeconds(tx.sandboxes().clockOffsetSeconds(partnership))
+        : now;
   }
 
   /** Returns the current time at the journal's precision of one microsecond. */

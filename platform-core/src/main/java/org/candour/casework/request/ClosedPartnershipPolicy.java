@@ -3,8 +3,8 @@ package org.candour.casework.request;
 import java.util.Set;
 import org.candour.casework.command.Command;
 import org.candour.casework.store.Ids;
-import org.candour.journal.Happening;
-import org.candour.journal.Subject;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -38,17 +38,21 @@ final class ClosedPartnershipPolicy {
 
   private ClosedPartnershipPolicy() {}
 
-  static boolean allows(Command command, PartnershipId p, PartnershipData data) {
+  static boolean allows(Command command, PartnershipId partnership, PartnershipData data) {
     if (command instanceof Command.AgreeOnAccess agreement) {
-      return agreement.act() != Happening.AnswerAgreed.Reply.GIVE;
+      return agreement.act() != JournalEvent.AnswerAgreed.Reply.GIVE;
     }
     if (command instanceof Command.WithdrawAppointment withdrawal) {
       // Withdrawing the end of an appointment would give access back.
-      return data.journal(Subject.ofPartnership(p.value()), Ids.ofPartnership(p)).entries().stream()
+      return data
+          .journal(
+              JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership))
+          .entries()
+          .stream()
           .anyMatch(
               entry ->
                   entry.place() == withdrawal.place()
-                      && entry.what() instanceof Happening.Appointed);
+                      && entry.what() instanceof JournalEvent.Appointed);
     }
     return REMOVE_ACCESS.contains(command.getClass())
         || REMOVE_DATA.contains(command.getClass())

@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.journal.JournalFormat;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.ReadKind;
 import org.candour.casework.store.RefusalRow;
 import org.candour.casework.store.Store;
 import org.candour.casework.store.StoredReply;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
 
@@ -27,21 +27,21 @@ import org.candour.tenancy.PartnershipId;
  * once per idempotency key and has any refusal recorded.
  */
 public final class CommandRunner {
-  private static final int ANSWERED = 200;
+  private static final int STATUS_OK = 200;
 
   /** The not-found targets that mean the caller has no access to a case or its partnership. */
-  private static final Set<String> NOT_OPENED = Set.of("case", "partnership");
+  private static final Set<String> ACCESS_DENIED_TARGETS = Set.of("case", "partnership");
 
   private final Store store;
-  private final Policies policies;
+  private final ReferenceDataCache policies;
   private final InstantSource clock;
-  private final RefusalChain refusals;
+  private final RefusalChainWriter refusals;
 
-  public CommandRunner(Store store, Policies policies, InstantSource clock) {
+  public CommandRunner(Store store, ReferenceDataCache policies, InstantSource clock) {
     this.store = store;
     this.policies = policies;
     this.clock = clock;
-    this.refusals = new RefusalChain(store, clock);
+    this.refusals = new RefusalChainWriter(store, clock);
   }
 
   /**
@@ -50,7 +50,7 @@ public final class CommandRunner {
    */
   @FunctionalInterface
   public interface Work<T> {
-    Written<T> in(Change change);
+    Written<T> in(CommandContext change);
   }
 
   /** A command's result, with the key by which it can be loaded again. */
@@ -58,38 +58,38 @@ public final class CommandRunner {
 
   /** Reloads the result of an earlier request that used the same idempotency key. */
   @FunctionalInterface
-  public interface Again<T> {
+  public interface Replay<T> {
     Outcome<T> show(String where);
   }
 
   public <T> Outcome<T> write(
-      Who who,
+      TenantUser who,
       Command command,
-      Terms terms,
+      CommandOptions terms,
       Optional<String> subject,
       Work<T> work,
-      Again<T> again) {
+      Replay<T> replay) {
     try {
-      return once(who, command, terms, subject, work, again);
-    } catch (Undone undone) {
-      Outcome<T> outcome = undone.as();
+      return executeOnce(who, command, terms, subject, work, replay);
+    } catch (RollbackException undone) {
+      Outcome<T> outcome = undone.outcome();
       recordRefusal(who, command, undone.about(), outcome);
-      recordClosed(who, caseConcerned(command, subject), outcome);
+      logDeniedWrite(who, caseConcerned(command, subject), outcome);
       return outcome;
     }
   }
 
   /** Work that the service performs itself, without a signed-in user. */
   @FunctionalInterface
-  public interface Founding<T> {
+  public interface SystemWork<T> {
     T in(PartnershipData data, Store.Tx tx, Instant now);
   }
 
-  public <T> T found(PartnershipId p, Founding<T> work) {
-    return store.untilDone(
+  public <T> T found(PartnershipId partnership, SystemWork<T> work) {
+    return store.inTransactionWithRetry(
         tx -> {
-          Instant now = Clocks.now(clock, p, tx);
-          return work.in(new PartnershipData(p, tx, policies, now), tx, now);
+          Instant now = Clocks.now(clock, partnership, tx);
+          return work.in(new PartnershipData(partnership, tx, policies, now), tx, now);
         });
   }
 
@@ -97,77 +97,87 @@ public final class CommandRunner {
    * Executes a command for a user who has no role in the partnership yet. A refusal is recorded as
    * usual.
    */
-  public <T> Outcome<T> enter(Who who, Command command, Founding<T> work) {
+  public <T> Outcome<T> runForNewUser(TenantUser who, Command command, SystemWork<T> work) {
     try {
       return new Outcome.Done<>(found(who.partnership(), work));
-    } catch (Undone undone) {
-      Outcome<T> outcome = undone.as();
+    } catch (RollbackException undone) {
+      Outcome<T> outcome = undone.outcome();
       recordRefusal(who, command, undone.about(), outcome);
       return outcome;
     }
   }
 
-  private <T> Outcome<T> once(
-      Who who,
+  private <T> Outcome<T> executeOnce(
+      TenantUser who,
       Command command,
-      Terms terms,
+      CommandOptions terms,
       Optional<String> subject,
       Work<T> work,
-      Again<T> again) {
+      Replay<T> replay) {
     Store.Work<Supplier<Outcome<T>>> attempt =
         tx -> {
           Optional<StoredReply> before = terms.key().flatMap(key -> reply(who, command, key, tx));
           if (before.isPresent()) {
-            return () -> repeated(before.get(), hash(command, terms, subject), again);
+            return () -> repeated(before.get(), hash(command, terms, subject), replay);
           }
-          Outcome<T> done = carryOut(who, command, terms, subject, work, tx);
+          Outcome<T> done = execute(who, command, terms, subject, work, tx);
           return () -> done;
         };
     // with a key, retrying an uncertain commit is safe: the stored reply is found
-    return (terms.key().isPresent() ? store.untilSure(attempt) : store.untilDone(attempt)).get();
+    return (terms.key().isPresent()
+            ? store.inIdempotentTransaction(attempt)
+            : store.inTransactionWithRetry(attempt))
+        .get();
   }
 
-  private static <T> Outcome<T> repeated(StoredReply before, Octets hash, Again<T> again) {
+  private static <T> Outcome<T> repeated(StoredReply before, ByteString hash, Replay<T> replay) {
     return before.requestHash().equals(hash)
-        ? again.show(before.body().utf8())
+        ? replay.show(before.body().utf8())
         : new Outcome.KeyReused<>();
   }
 
-  private static Optional<StoredReply> reply(Who who, Command command, String key, Store.Tx tx) {
+  private static Optional<StoredReply> reply(
+      TenantUser who, Command command, String key, Store.Tx tx) {
     return tx.requests().reply(who.partnership(), who.person(), command.operation(), key);
   }
 
-  private <T> Outcome<T> carryOut(
-      Who who, Command command, Terms terms, Optional<String> subject, Work<T> work, Store.Tx tx) {
+  private <T> Outcome<T> execute(
+      TenantUser who,
+      Command command,
+      CommandOptions terms,
+      Optional<String> subject,
+      Work<T> work,
+      Store.Tx tx) {
     Instant now = Clocks.now(clock, who.partnership(), tx);
     PartnershipData data = new PartnershipData(who.partnership(), tx, policies, now);
     Caller caller =
         Caller.of(who, data, now)
-            .orElseThrow(() -> new Undone(new Outcome.NotFound<T>("partnership")));
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<T>("partnership")));
     if (data.closed() && !ClosedPartnershipPolicy.allows(command, who.partnership(), data)) {
-      throw new Undone(new Outcome.Refused<T>(List.of(Caller.CLOSED)));
+      throw new RollbackException(new Outcome.Refused<T>(List.of(Caller.CLOSED)));
     }
-    Written<T> written = carryOut(new Request(caller, data, tx, now), terms, subject, work);
+    Written<T> written = execute(new RequestContext(caller, data, tx, now), terms, subject, work);
     terms
         .key()
         .ifPresent(
             key ->
-                keep(who, command, key, tx, hash(command, terms, subject), written.where(), now));
+                storeReply(
+                    who, command, key, tx, hash(command, terms, subject), written.where(), now));
     return new Outcome.Done<>(written.now());
   }
 
-  private static <T> Written<T> carryOut(
-      Request request, Terms terms, Optional<String> subject, Work<T> work) {
+  private static <T> Written<T> execute(
+      RequestContext request, CommandOptions terms, Optional<String> subject, Work<T> work) {
     try {
-      return work.in(new Change(request, terms));
-    } catch (Undone undone) {
-      throw refused(undone.as())
-          ? undone.about(subject.flatMap(asked -> opened(request, asked)))
+      return work.in(new CommandContext(request, terms));
+    } catch (RollbackException undone) {
+      throw isRefusal(undone.outcome())
+          ? undone.about(subject.flatMap(asked -> resolveSubject(request, asked)))
           : undone;
     }
   }
 
-  private static boolean refused(Outcome<?> outcome) {
+  private static boolean isRefusal(Outcome<?> outcome) {
     return outcome instanceof Outcome.Refused<?> || outcome instanceof Outcome.Changed<?>;
   }
 
@@ -176,7 +186,7 @@ public final class CommandRunner {
    * meeting is recorded. An inaccessible case gives not found rather than a refusal, so it never
    * gets here.
    */
-  private static Optional<String> opened(Request request, String asked) {
+  private static Optional<String> resolveSubject(RequestContext request, String asked) {
     int slash = asked.indexOf('/');
     return slash < 0
         ? request.data().caseOf(asked).map(CaseRow::id)
@@ -184,33 +194,40 @@ public final class CommandRunner {
             .tx()
             .meetings()
             .find(request.partnership(), asked.substring(0, slash), asked.substring(slash + 1))
-            .map(its -> its.body() + "/" + its.meeting());
+            .map(meetingRow -> meetingRow.body() + "/" + meetingRow.meeting());
   }
 
-  private static void keep(
-      Who who, Command command, String key, Store.Tx tx, Octets hash, String where, Instant now) {
-    StoredReply reply = new StoredReply(hash, ANSWERED, Octets.utf8(where), now);
-    tx.requests().keepReply(who.partnership(), who.person(), command.operation(), key, reply);
+  private static void storeReply(
+      TenantUser who,
+      Command command,
+      String key,
+      Store.Tx tx,
+      ByteString hash,
+      String where,
+      Instant now) {
+    StoredReply reply = new StoredReply(hash, STATUS_OK, ByteString.utf8(where), now);
+    tx.requests().saveReply(who.partnership(), who.person(), command.operation(), key, reply);
   }
 
   /** Hashes what identifies a request: the command, its options and its subject. */
-  private static Octets hash(Command command, Terms terms, Optional<String> subject) {
+  private static ByteString hash(Command command, CommandOptions terms, Optional<String> subject) {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     all.writeBytes(subject.orElse("").getBytes(StandardCharsets.UTF_8));
     all.write(0);
     all.writeBytes(JournalFormat.request(command, terms));
-    return Octets.of(all.toByteArray()).sha256();
+    return ByteString.of(all.toByteArray()).sha256();
   }
 
   /**
    * Records a refusal in its own transaction, since the command was rolled back. It stores rule
    * ids, never values.
    */
-  private void recordRefusal(Who who, Command command, Optional<String> about, Outcome<?> outcome) {
-    if (refused(outcome) && !isClosed(outcome)) {
+  private void recordRefusal(
+      TenantUser who, Command command, Optional<String> about, Outcome<?> outcome) {
+    if (isRefusal(outcome) && !isClosed(outcome)) {
       List<String> rules =
-          outcome instanceof Outcome.Refused<?> it
-              ? it.reasons().stream().flatMap(r -> rule(r).stream()).distinct().toList()
+          outcome instanceof Outcome.Refused<?> refused
+              ? refused.reasons().stream().flatMap(r -> rule(r).stream()).distinct().toList()
               : List.of();
       refusals.add(
           who.partnership(),
@@ -226,7 +243,8 @@ public final class CommandRunner {
 
   /** The audit trail of a closed partnership must not grow, even through refusals. */
   private static boolean isClosed(Outcome<?> outcome) {
-    return outcome instanceof Outcome.Refused<?> it && it.reasons().contains(Caller.CLOSED);
+    return outcome instanceof Outcome.Refused<?> refused
+        && refused.reasons().contains(Caller.CLOSED);
   }
 
   /**
@@ -234,34 +252,37 @@ public final class CommandRunner {
    * listed.
    */
   private static Optional<String> caseConcerned(Command command, Optional<String> subject) {
-    return command instanceof Command.ListItem it ? Optional.of(it.reference()) : subject;
+    return command instanceof Command.ListItem listItem
+        ? Optional.of(listItem.reference())
+        : subject;
   }
 
   /** Logs an attempt to write to a case that the user cannot access. */
-  private void recordClosed(Who who, Optional<String> subject, Outcome<?> outcome) {
-    if (outcome instanceof Outcome.NotFound<?> missing && NOT_OPENED.contains(missing.what())) {
+  private void logDeniedWrite(TenantUser who, Optional<String> subject, Outcome<?> outcome) {
+    if (outcome instanceof Outcome.NotFound<?> missing
+        && ACCESS_DENIED_TARGETS.contains(missing.what())) {
       subject.ifPresent(
           reference ->
-              store.untilDone(
+              store.inTransactionWithRetry(
                   tx -> {
                     Instant now = Clocks.now(clock, who.partnership(), tx);
                     PartnershipData data =
                         new PartnershipData(who.partnership(), tx, policies, now);
                     Optional<CaseRow> row = data.caseOf(reference);
-                    row.ifPresent(its -> closed(who, its.id(), data, tx, now));
+                    row.ifPresent(caseRow -> logDenied(who, caseRow.id(), data, tx, now));
                     return row;
                   }));
     }
   }
 
-  private static void closed(
-      Who who, String caseId, PartnershipData data, Store.Tx tx, Instant now) {
-    Readings readings = new Readings(who.partnership(), tx, now);
+  private static void logDenied(
+      TenantUser who, String caseId, PartnershipData data, Store.Tx tx, Instant now) {
+    AccessLog readings = new AccessLog(who.partnership(), tx, now);
     Optional<Caller> caller = Caller.of(who, data, now);
     if (caller.isPresent()) {
-      readings.refused(caller.get(), ReadKind.ENTRY, caseId);
+      readings.logRefused(caller.get(), ReadKind.ENTRY, caseId);
     } else {
-      readings.refused(who, ReadKind.ENTRY, Optional.of(caseId));
+      readings.logRefused(who, ReadKind.ENTRY, Optional.of(caseId));
     }
   }
 

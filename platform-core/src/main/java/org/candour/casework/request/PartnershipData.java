@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.body.appointment.Appointments;
-import org.candour.body.appointment.Covering;
+import org.candour.body.appointment.CoverPeriod;
 import org.candour.casework.journal.JournalReader;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.PersonRow;
@@ -20,22 +20,22 @@ import org.candour.casework.store.Store;
 import org.candour.casework.store.StoredCalendar;
 import org.candour.casework.store.StoredEntry;
 import org.candour.casework.store.StoredValue;
-import org.candour.casework.store.changes.CallbackRow;
+import org.candour.casework.store.changes.WebhookRow;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.people.PeopleFile;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
 import org.candour.framework.Framework;
-import org.candour.framework.History;
-import org.candour.journal.Chain;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.ItemListed;
-import org.candour.journal.Subject;
-import org.candour.proof.Octets;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.HashChain;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.ItemListed;
+import org.candour.journal.JournalSubject;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.time.WorkingCalendar;
 
 /**
@@ -45,41 +45,43 @@ import org.candour.time.WorkingCalendar;
 public final class PartnershipData {
   private final PartnershipId p;
   private final Store.Tx tx;
-  private final History history;
+  private final FrameworkHistory history;
   private final WorkingCalendar calendar;
   private final Appointments appointments;
   private final boolean closed;
   private final Map<String, Loaded> cases = new HashMap<>();
   private final Set<String> created = new HashSet<>();
   private final Set<String> written = new HashSet<>();
-  private final RecentJournals recent;
+  private final CaseJournalCache recent;
   private final Function<StoredCalendar, WorkingCalendar> versions;
   private final Set<PersonId> reached;
-  private final Map<PersonId, PersonRow> reaches;
-  private final List<CallbackRow> callbacks;
+  private final Map<PersonId, PersonRow> contactDetails;
+  private final List<WebhookRow> callbacks;
   private Optional<Map<String, String>> names;
 
   /** Loads the data in force on the day of the given instant. */
-  public PartnershipData(PartnershipId p, Store.Tx tx, Policies policies, java.time.Instant now) {
-    this(p, tx, policies, policies.referenceData(p, tx, now).orElseThrow());
+  public PartnershipData(
+      PartnershipId partnership, Store.Tx tx, ReferenceDataCache policies, java.time.Instant now) {
+    this(partnership, tx, policies, policies.referenceData(partnership, tx, now).orElseThrow());
   }
 
-  public PartnershipData(PartnershipId p, Store.Tx tx, Policies policies, ReferenceData data) {
-    this.p = p;
+  public PartnershipData(
+      PartnershipId partnership, Store.Tx tx, ReferenceDataCache policies, ReferenceData data) {
+    this.p = partnership;
     this.tx = tx;
     this.history = data.history();
-    this.calendar = meeting(data.calendar(), calendarsRead(history.versions().stream()));
+    this.calendar = withMeetings(data.calendar(), calendarsRead(history.versions().stream()));
     this.appointments = data.appointments();
     this.closed = data.newest().closed();
     this.names = Optional.of(data.names());
     this.reached = data.reached();
-    this.reaches = data.reaches();
+    this.contactDetails = data.reaches();
     this.callbacks = data.callbacks();
     this.recent = policies.recentJournals();
     this.versions = version -> policies.calendar(data.region(), version);
   }
 
-  public History history() {
+  public FrameworkHistory history() {
     return history;
   }
 
@@ -94,16 +96,18 @@ public final class PartnershipData {
 
   /** Returns the working calendar for a dry run against another framework version. */
   public WorkingCalendar calendar(Framework tried) {
-    return meeting(
+    return withMeetings(
         calendar, calendarsRead(Stream.concat(history.versions().stream(), Stream.of(tried))));
   }
 
   private static Set<String> calendarsRead(Stream<Framework> versions) {
-    return versions.flatMap(one -> one.calendarsRead().stream()).collect(Collectors.toSet());
+    return versions
+        .flatMap(framework -> framework.calendarsRead().stream())
+        .collect(Collectors.toSet());
   }
 
   /** Adds meeting dates, loading them only for the bodies whose meetings a policy counts from. */
-  private WorkingCalendar meeting(WorkingCalendar days, Set<String> bodies) {
+  private WorkingCalendar withMeetings(WorkingCalendar days, Set<String> bodies) {
     if (bodies.equals(days.meetings().keySet())) {
       return days;
     }
@@ -112,7 +116,8 @@ public final class PartnershipData {
     bodies.forEach(
         body ->
             all.put(
-                body, calendars.getOrDefault(body, List.of()).stream().map(Civil::dayOf).toList()));
+                body,
+                calendars.getOrDefault(body, List.of()).stream().map(LondonTime::dayOf).toList()));
     return days.meeting(all);
   }
 
@@ -126,31 +131,32 @@ public final class PartnershipData {
   }
 
   /** A journal with the hash at the head of its chain. */
-  public record Journal(List<Entry> entries, Octets head) {
+  public record Journal(List<JournalEntry> entries, ByteString head) {
     /** Returns the empty journal of a new subject. */
-    public static Journal begun() {
-      return new Journal(List.of(), Octets.of(Chain.start()));
+    public static Journal empty() {
+      return new Journal(List.of(), ByteString.of(HashChain.start()));
     }
   }
 
-  public Journal journal(Subject subject, String id) {
+  public Journal journal(JournalSubject subject, String id) {
     List<StoredEntry> stored = tx.journals().of(p, id);
     if (stored.isEmpty()) {
-      return Journal.begun();
+      return Journal.empty();
     }
     List<StoredValue> values = tx.journals().values(p, id);
-    Octets head = stored.get(stored.size() - 1).hash();
+    ByteString head = stored.get(stored.size() - 1).hash();
     return new Journal(JournalReader.read(subject, stored, values), head);
   }
 
   private Journal journal(CaseRow row) {
-    Journal sealed = recent.sealed(p, row, tx.journals());
+    Journal sealed = recent.load(p, row, tx.journals());
     return new Journal(
-        JournalReader.opened(sealed.entries(), tx.journals().values(p, row.id())), sealed.head());
+        JournalReader.withPersonalValues(sealed.entries(), tx.journals().values(p, row.id())),
+        sealed.head());
   }
 
   /** Returns the engine's input for the partnership's people. */
-  public PeopleFile peopleFile(Subject subject, Journal journal, boolean founding) {
+  public PeopleFile peopleFile(JournalSubject subject, Journal journal, boolean founding) {
     return new PeopleFile(subject, journal.entries(), history, calendar, founding);
   }
 
@@ -158,8 +164,8 @@ public final class PartnershipData {
     return asCaseFile(caseId, journal.entries());
   }
 
-  public CaseFile asCaseFile(String caseId, List<Entry> entries) {
-    return new CaseFile(Subject.ofCase(caseId), entries, history, calendar, appointments);
+  public CaseFile asCaseFile(String caseId, List<JournalEntry> entries) {
+    return new CaseFile(JournalSubject.ofCase(caseId), entries, history, calendar, appointments);
   }
 
   /**
@@ -167,10 +173,10 @@ public final class PartnershipData {
    * transaction, and keep only what is derived from each case.
    */
   public List<StoredCase> storedCases(List<CaseRow> rows) {
-    return new BatchedCases(rows, ids -> tx.journals().valueSizes(p, ids), this::together);
+    return new BatchedCases(rows, ids -> tx.journals().valueSizes(p, ids), this::loadBatch);
   }
 
-  private List<StoredCase> together(List<CaseRow> rows) {
+  private List<StoredCase> loadBatch(List<CaseRow> rows) {
     List<String> ids = rows.stream().map(CaseRow::id).toList();
     Map<String, List<StoredEntry>> entries =
         tx.journals().ofAll(p, ids).stream().collect(Collectors.groupingBy(StoredEntry::subject));
@@ -183,9 +189,9 @@ public final class PartnershipData {
                 new StoredCase(
                     row.reference(),
                     new CaseFile(
-                        Subject.ofCase(row.id()),
+                        JournalSubject.ofCase(row.id()),
                         JournalReader.read(
-                            Subject.ofCase(row.id()),
+                            JournalSubject.ofCase(row.id()),
                             entries.getOrDefault(row.id(), List.of()),
                             values.getOrDefault(row.id(), List.of())),
                         history,
@@ -198,31 +204,33 @@ public final class PartnershipData {
   public Optional<CaseRow> caseOf(String reference) {
     return tx.cases()
         .byReference(p, reference)
-        .or(() -> tx.cases().byReference(p, referenceMeant(reference)));
+        .or(() -> tx.cases().byReference(p, normaliseReference(reference)));
   }
 
   /** Normalises a typed reference, or a prefix of one, to its stored form. */
-  public String referenceMeant(String typed) {
-    return references().meant(typed);
+  public String normaliseReference(String typed) {
+    return references().normalise(typed);
   }
 
   /** Returns whether the input can only be a case reference. */
   public boolean isReference(String typed) {
-    return references().isOne(typed);
+    return references().isReference(typed);
   }
 
-  private TypedReference references() {
-    return new TypedReference(
+  private CaseReferenceNormaliser references() {
+    return new CaseReferenceNormaliser(
         Stream.concat(
-                history.versions().stream().map(f -> beginning(p, f)),
+                history.versions().stream().map(f -> referencePrefix(p, f)),
                 Stream.of(p.value().toUpperCase(Locale.ROOT)))
             .distinct()
             .toList());
   }
 
   /** Returns the prefix of new case references. */
-  public static String beginning(PartnershipId p, Framework framework) {
-    return framework.words().getOrDefault("case reference", p.value().toUpperCase(Locale.ROOT));
+  public static String referencePrefix(PartnershipId partnership, Framework framework) {
+    return framework
+        .words()
+        .getOrDefault("case reference", partnership.value().toUpperCase(Locale.ROOT));
   }
 
   /** A case as loaded in this transaction. */
@@ -230,7 +238,8 @@ public final class PartnershipData {
 
   /** Loads a case, caching it until it is written to. */
   public Loaded caseFile(String caseId, java.time.Instant now) {
-    return cases.computeIfAbsent(caseId, id -> loaded(id, journal(Subject.ofCase(id), id), now));
+    return cases.computeIfAbsent(
+        caseId, id -> loaded(id, journal(JournalSubject.ofCase(id), id), now));
   }
 
   /** Loads a case from its row, which is faster if the journal is in the shared cache. */
@@ -248,14 +257,14 @@ public final class PartnershipData {
   /**
    * Returns the assessment already calculated for exactly this journal in this transaction, if any.
    */
-  public Optional<Assessment> assessed(String caseId, Journal journal) {
+  public Optional<Assessment> cachedAssessment(String caseId, Journal journal) {
     return Optional.ofNullable(cases.get(caseId))
         .filter(loaded -> loaded.journal().head().equals(journal.head()))
         .map(Loaded::assessment);
   }
 
   /** Marks a case as created in this transaction, so that only its own rows can refer to it. */
-  public void created(String caseId) {
+  public void markCreated(String caseId) {
     created.add(caseId);
   }
 
@@ -264,13 +273,13 @@ public final class PartnershipData {
   }
 
   /** Adds newly appended entries to the journal cache, and returns the new head of the chain. */
-  public Octets appended(String caseId, List<StoredEntry> entries) {
+  public ByteString appended(String caseId, List<StoredEntry> entries) {
     recent.appended(p, caseId, entries);
     return entries.get(entries.size() - 1).hash();
   }
 
   /** Marks a case as written to, which evicts it from this transaction's cache. */
-  public void changed(String caseId) {
+  public void markChanged(String caseId) {
     written.add(caseId);
     cases.remove(caseId);
   }
@@ -282,7 +291,7 @@ public final class PartnershipData {
   public BodyFile bodyFile(
       String body, Journal journal, Optional<String> meeting, java.time.Instant now) {
     Map<String, BodyFile.CaseSummary> cases = new HashMap<>();
-    for (Entry entry : journal.entries()) {
+    for (JournalEntry entry : journal.entries()) {
       if (entry.what() instanceof ItemListed listed
           && meeting.map(listed.meeting()::equals).orElse(false)) {
         cases.computeIfAbsent(listed.caseId(), id -> summary(id, now));
@@ -303,41 +312,45 @@ public final class PartnershipData {
   }
 
   /** Returns the people who have an email address. */
-  public Set<PersonId> reached() {
+  public Set<PersonId> reachablePeople() {
     return reached;
   }
 
   /** Returns the registered webhooks. */
-  public List<CallbackRow> callbacks() {
+  public List<WebhookRow> webhooks() {
     return callbacks;
   }
 
   /** Returns the cover arranged for a person on a day. */
-  public Optional<Covering> cover(PersonId person, LocalDate day) {
-    return Optional.ofNullable(reaches.get(person))
+  public Optional<CoverPeriod> cover(PersonId person, LocalDate day) {
+    return Optional.ofNullable(contactDetails.get(person))
         .flatMap(PersonRow::cover)
-        .filter(its -> its.on(day));
+        .filter(coverPeriod -> coverPeriod.isActiveOn(day));
   }
 
   public Optional<String> telephone(PersonId person) {
-    return Optional.ofNullable(reaches.get(person)).flatMap(PersonRow::telephone);
+    return Optional.ofNullable(contactDetails.get(person)).flatMap(PersonRow::telephone);
   }
 
   /** Returns the people for whom the given person covers on a day. */
   public Set<PersonId> coveredBy(PersonId person, LocalDate day) {
-    return reaches.keySet().stream()
-        .filter(other -> cover(other, day).filter(its -> its.by().equals(person)).isPresent())
+    return contactDetails.keySet().stream()
+        .filter(
+            other ->
+                cover(other, day)
+                    .filter(coverPeriod -> coverPeriod.by().equals(person))
+                    .isPresent())
         .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Clears the cached names after a name has been written. */
-  public void forgetNames() {
+  public void invalidateNames() {
     names = Optional.empty();
   }
 
   public Map<String, String> names() {
     if (names.isEmpty()) {
-      names = Optional.of(Policies.names(p, tx));
+      names = Optional.of(ReferenceDataCache.names(p, tx));
     }
     return names.get();
   }

@@ -6,8 +6,8 @@ import java.util.Set;
 import org.candour.body.appointment.Appointments;
 import org.candour.casework.store.PersonRow;
 import org.candour.casework.store.Store;
-import org.candour.casework.store.changes.CallbackRow;
-import org.candour.framework.History;
+import org.candour.casework.store.changes.WebhookRow;
+import org.candour.framework.FrameworkHistory;
 import org.candour.tenancy.PersonId;
 import org.candour.time.WorkingCalendar;
 
@@ -23,11 +23,11 @@ import org.candour.time.WorkingCalendar;
  */
 record ReferenceData(
     Store.Partnerships.Newest newest,
-    History history,
+    FrameworkHistory history,
     String region,
     WorkingCalendar calendar,
     Appointments appointments,
     Map<String, String> names,
     Set<PersonId> reached,
     Map<PersonId, PersonRow> reaches,
-    List<CallbackRow> callbacks) {}
+    List<WebhookRow> callbacks) {}

@@ -3,23 +3,23 @@ package org.candour.casework.retention;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.cases.CaseEntries;
+import org.candour.casework.cases.CaseCommandHandler;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.meetings.BodyJournal;
 import org.candour.casework.people.PartnershipJournal;
-import org.candour.casework.request.Change;
+import org.candour.casework.request.CommandContext;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
-import org.candour.casework.request.Undone;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.request.RollbackException;
 import org.candour.casework.store.ReadKind;
 import org.candour.criteria.Value;
-import org.candour.engine.retention.RetentionStanding;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
 
@@ -30,60 +30,71 @@ import org.candour.tenancy.PersonId;
 public record RetentionService(CommandRunner runner, QueryRunner queries) {
 
   /** Lists the records that have expired or are on hold. */
-  public Optional<RetentionView.Listed> list(Who who) {
+  public Optional<RetentionView.Listed> list(TenantUser who) {
     return queries.find(
-        who, ReadKind.CASE, request -> records(request).map(its -> new RetentionList(its).all()));
+        who,
+        ReadKind.CASE,
+        request ->
+            records(request)
+                .map(retentionQueries -> new RetentionListBuilder(retentionQueries).all()));
   }
 
   /** Returns the retention status of one record. Viewing a case is recorded in the access log. */
-  public Optional<RetentionView> view(Who who, RecordOf of) {
-    if (of instanceof RecordOf.Meeting meeting) {
+  public Optional<RetentionView> view(TenantUser who, RetainedRecordId of) {
+    if (of instanceof RetainedRecordId.Meeting meeting) {
       return queries.find(
-          who, ReadKind.MEETING, request -> records(request).flatMap(its -> its.view(meeting)));
+          who,
+          ReadKind.MEETING,
+          request -> records(request).flatMap(retentionQueries -> retentionQueries.view(meeting)));
     }
-    if (of instanceof RecordOf.Person person) {
+    if (of instanceof RetainedRecordId.Person person) {
       return queries.find(
-          who, ReadKind.PEOPLE, request -> records(request).flatMap(its -> its.view(person)));
+          who,
+          ReadKind.PEOPLE,
+          request -> records(request).flatMap(retentionQueries -> retentionQueries.view(person)));
     }
     return queries.ofCase(
         who,
         ReadKind.CASE,
         of.subject(),
-        (request, opened) -> records(request).map(its -> its.view(opened)));
+        (request, opened) ->
+            records(request).map(retentionQueries -> retentionQueries.view(opened)));
   }
 
-  private static Optional<KeptRecords> records(Request request) {
-    return request.caller().runs() ? Optional.of(new KeptRecords(request)) : Optional.empty();
+  private static Optional<RetentionQueries> records(RequestContext request) {
+    return request.caller().runs() ? Optional.of(new RetentionQueries(request)) : Optional.empty();
   }
 
   /** Places a hold on a record, lifts the hold or erases the record. */
-  public Outcome<RetentionView> on(Who who, RecordOf of, Command.OnRetention command, Terms terms) {
+  public Outcome<RetentionView> execute(
+      TenantUser who, RetainedRecordId of, Command.OnRetention command, CommandOptions terms) {
     return runner.write(
         who,
         command,
         terms,
         Optional.of(of.subject()),
-        change -> new CommandRunner.Written<>(on(change, of, command), "retention"),
+        change -> new CommandRunner.Written<>(execute(change, of, command), "retention"),
         where ->
             view(who, of)
                 .<Outcome<RetentionView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("record")));
   }
 
-  private static RetentionView on(Change change, RecordOf of, Command command) {
-    if (of instanceof RecordOf.Meeting meeting) {
+  private static RetentionView execute(
+      CommandContext change, RetainedRecordId of, Command command) {
+    if (of instanceof RetainedRecordId.Meeting meeting) {
       return onMeeting(change, meeting, command);
     }
-    return of instanceof RecordOf.Person person
+    return of instanceof RetainedRecordId.Person person
         ? onPerson(change, person, command)
         : onCase(change, of.subject(), command);
   }
 
-  private static RetentionView onCase(Change change, String reference, Command command) {
-    KeptRecords records = new KeptRecords(change.request());
-    CaseEntries cases = new CaseEntries(change);
-    Request.Opened opened = cases.find(reference);
-    Optional<Happening> hold = hold(command, Optional.empty(), Optional.empty());
+  private static RetentionView onCase(CommandContext change, String reference, Command command) {
+    RetentionQueries records = new RetentionQueries(change.request());
+    CaseCommandHandler cases = new CaseCommandHandler(change);
+    RequestContext.OpenedCase opened = cases.find(reference);
+    Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.empty());
     if (hold.isPresent()) {
       cases.append(opened.row(), opened.journal(), List.of(hold.get()));
     } else {
@@ -93,7 +104,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     change
         .tx()
         .cases()
-        .retain(
+        .updateRetention(
             change.partnership(),
             opened.row().id(),
             now.row().held().isPresent(),
@@ -101,30 +112,34 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     return now;
   }
 
-  private static void erase(CaseEntries cases, KeptRecords records, Request.Opened opened) {
+  private static void erase(
+      CaseCommandHandler cases, RetentionQueries records, RequestContext.OpenedCase opened) {
     if (cases.change().caller().runs()) {
       List<Reason> against = records.view(opened).against();
       if (!against.isEmpty()) {
-        throw new Undone(new Outcome.Refused<>(against));
+        throw new RollbackException(new Outcome.Refused<>(against));
       }
     }
-    cases.erase(opened.row(), opened.journal(), KeptRecords.erasure(records.standing(opened)));
-    for (KeptRecords.Notes notes : records.notes(opened.row())) {
+    cases.erase(opened.row(), opened.journal(), RetentionQueries.erasure(records.status(opened)));
+    for (RetentionQueries.CaseNotes notes : records.notes(opened.row())) {
       new BodyJournal(cases.change(), notes.body()).erase(List.of(notes.erasure()));
     }
   }
 
-  private static RetentionView onMeeting(Change change, RecordOf.Meeting of, Command command) {
-    KeptRecords records = new KeptRecords(change.request());
-    List<Entry> entries =
-        records.entries(of).orElseThrow(() -> new Undone(new Outcome.NotFound<>("meeting")));
+  private static RetentionView onMeeting(
+      CommandContext change, RetainedRecordId.Meeting of, Command command) {
+    RetentionQueries records = new RetentionQueries(change.request());
+    List<JournalEntry> entries =
+        records
+            .entries(of)
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("meeting")));
     BodyJournal journal = new BodyJournal(change, of.body());
-    Optional<Happening> hold = hold(command, Optional.of(of.meeting()), Optional.empty());
+    Optional<JournalEvent> hold = hold(command, Optional.of(of.meeting()), Optional.empty());
     if (hold.isPresent()) {
       journal.add(of.meeting(), hold.get());
     } else {
       journal.erase(
-          KeptRecords.erasure(RetentionStanding.of(of.meeting(), entries, records.retention())));
+          RetentionQueries.erasure(RetentionStatus.of(of.meeting(), entries, records.retention())));
       for (String part : records.drafts(of, entries)) {
         change.tx().minutes().remove(change.partnership(), of.body(), of.meeting(), part);
       }
@@ -132,38 +147,41 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     return records.view(of).orElseThrow();
   }
 
-  private static RetentionView onPerson(Change change, RecordOf.Person of, Command command) {
-    KeptRecords records = new KeptRecords(change.request());
-    RetentionStanding its =
+  private static RetentionView onPerson(
+      CommandContext change, RetainedRecordId.Person of, Command command) {
+    RetentionQueries records = new RetentionQueries(change.request());
+    RetentionStatus retentionStatus =
         records
             .people()
-            .standing(of.person(), records.retention())
+            .retentionStatus(of.person(), records.retention())
             .filter(known -> change.caller().runs())
-            .orElseThrow(() -> new Undone(new Outcome.NotFound<>("person")));
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("person")));
     PartnershipJournal own = PartnershipJournal.of(change.request());
-    Optional<Happening> hold = hold(command, Optional.empty(), Optional.of(of.person()));
+    Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.of(of.person()));
     if (hold.isPresent()) {
       own.append(
           own.journal(), change.proposal(List.of(hold.get())), false, change.caller().framework());
     } else {
       own.erase(
-          own.journal(), change.proposal(KeptRecords.erasure(its)), change.caller().framework());
-      change.data().forgetNames();
+          own.journal(),
+          change.proposal(RetentionQueries.erasure(retentionStatus)),
+          change.caller().framework());
+      change.data().invalidateNames();
     }
     return records.view(of).orElseThrow();
   }
 
-  private static Optional<Happening> hold(
+  private static Optional<JournalEvent> hold(
       Command command, Optional<String> meeting, Optional<PersonId> person) {
-    if (command instanceof Command.PlaceHold it) {
-      return Optional.of(new Happening.HoldPlaced(meeting, person, reason(it.reason())));
+    if (command instanceof Command.PlaceHold placeHold) {
+      return Optional.of(new JournalEvent.HoldPlaced(meeting, person, reason(placeHold.reason())));
     }
-    return command instanceof Command.LiftHold it
-        ? Optional.of(new Happening.HoldLifted(meeting, person, reason(it.reason())))
+    return command instanceof Command.LiftHold liftHold
+        ? Optional.of(new JournalEvent.HoldLifted(meeting, person, reason(liftHold.reason())))
         : Optional.empty();
   }
 
   private static Map<String, Value> reason(String text) {
-    return Map.of(Happening.OfRecord.REASON, new Value.Text(text));
+    return Map.of(JournalEvent.OfRecord.REASON, new Value.Text(text));
   }
 }

@@ -4,8 +4,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.erasure.ErasureImpact;
-import org.candour.engine.retention.RetentionStanding;
-import org.candour.pathway.Retention;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.pathway.RetentionRules;
 import org.candour.rule.Reason;
 import org.candour.rule.Rule;
 
@@ -40,7 +40,7 @@ public record RetentionView(
    * @param erased the date of erasure
    */
   public record Row(
-      RecordOf of,
+      RetainedRecordId of,
       String title,
       Optional<LocalDate> until,
       String counted,
@@ -48,15 +48,15 @@ public record RetentionView(
       Optional<LocalDate> held,
       Optional<LocalDate> erased) {
 
-    static Row of(RecordOf of, String title, RetentionStanding its) {
+    static Row of(RetainedRecordId of, String title, RetentionStatus retentionStatus) {
       return new Row(
           of,
           title,
-          its.until(),
-          its.counted(),
-          its.keptFor().map(Retention.KeptFor::rule),
-          its.hold().map(entry -> entry.stamp().happened().day()),
-          its.erased());
+          retentionStatus.until(),
+          retentionStatus.explanation(),
+          retentionStatus.keptFor().map(RetentionRules.RetentionPeriod::rule),
+          retentionStatus.hold().map(entry -> entry.stamp().happened().day()),
+          retentionStatus.erased());
     }
   }
 

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
+import org.candour.casework.request.RequestContext;
 import org.candour.casework.store.ReadKind;
 import org.candour.casework.store.mail.OutboxRow;
-import org.candour.casework.store.returns.WordRow;
+import org.candour.casework.store.returns.ReturnApprovalRow;
 
 /**
  * Reads and writes agency returns. Until it is submitted, a return is visible only to people at
@@ -26,16 +26,16 @@ import org.candour.casework.store.returns.WordRow;
 public record ReturnService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns a return for a user at its agency, and records the read in the case's access log. */
-  public Optional<ReturnView> view(Who who, ReturnAt at) {
+  public Optional<ReturnView> view(TenantUser who, ReturnLocator at) {
     return queries.ofCase(
         who,
         ReadKind.CASE,
         at.reference(),
-        (request, opened) -> new ReturnViews(request, opened).of(at));
+        (request, opened) -> new ReturnViewBuilder(request, opened).of(at));
   }
 
   /** Returns the agency that the caller represents in a step, or empty if there is none. */
-  public Optional<String> agency(Who who, String reference, String review, String step) {
+  public Optional<String> agency(TenantUser who, String reference, String review, String step) {
     return queries
         .read(
             who,
@@ -43,15 +43,16 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
                 request
                     .open(reference)
                     .flatMap(
-                        opened -> new ReturnViews(request, opened).agency(reference, review, step)))
-        .flatMap(its -> its);
+                        opened ->
+                            new ReturnViewBuilder(request, opened).agency(reference, review, step)))
+        .flatMap(agency -> agency);
   }
 
   /**
    * Returns when each of the case's agency requests was last emailed, keyed by request code. The
    * business unit uses it to see what has not been sent; it is empty for other callers.
    */
-  public Map<String, Instant> told(Who who, String reference) {
+  public Map<String, Instant> lastEmailed(TenantUser who, String reference) {
     return queries
         .read(
             who,
@@ -59,12 +60,12 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
                 request
                     .open(reference)
                     .filter(opened -> request.caller().runs())
-                    .map(opened -> told(request, opened.row().id()))
+                    .map(opened -> lastEmailed(request, opened.row().id()))
                     .orElse(Map.of()))
         .orElse(Map.of());
   }
 
-  private static Map<String, Instant> told(Request request, String caseId) {
+  private static Map<String, Instant> lastEmailed(RequestContext request, String caseId) {
     return request.tx().outbox().sent(request.partnership(), caseId).stream()
         .collect(
             Collectors.toMap(
@@ -75,18 +76,23 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
    * Lists the returns awaiting the caller's approval, and those the caller wrote and passed on for
    * approval.
    */
-  public List<WaitingWord> words(Who who) {
+  public List<PendingReturnApproval> pendingApprovals(TenantUser who) {
     return queries
         .read(
             who,
             request ->
-                request.tx().halfReturns().words(request.partnership(), who.person()).stream()
+                request
+                    .tx()
+                    .draftReturns()
+                    .approvalsInvolving(request.partnership(), who.person())
+                    .stream()
                     .flatMap(row -> waiting(request, row).stream())
                     .toList())
         .orElse(List.of());
   }
 
-  private static Optional<WaitingWord> waiting(Request request, WordRow row) {
+  private static Optional<PendingReturnApproval> waiting(
+      RequestContext request, ReturnApprovalRow row) {
     boolean manager = row.manager().equals(request.caller().who().person());
     boolean back = row.handedBack().isPresent();
     if (manager && back) {
@@ -99,11 +105,11 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
         .cases()
         .byId(request.partnership(), row.of().subject())
         .map(
-            its ->
-                new WaitingWord(
-                    new ReturnAt(
-                        its.reference(), row.of().review(), row.of().step(), row.of().agency()),
-                    its.reference()
+            caseRow ->
+                new PendingReturnApproval(
+                    new ReturnLocator(
+                        caseRow.reference(), row.of().review(), row.of().step(), row.of().agency()),
+                    caseRow.reference()
                         + (manager
                             ? ": an answer waits for you to agree"
                             : back
@@ -113,21 +119,22 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Saves, submits or withdraws a return. */
-  public Outcome<ReturnAt> on(Who who, String reference, Command.OnReturn command, Terms terms) {
-    ReturnAt at = at(reference, command);
+  public Outcome<ReturnLocator> execute(
+      TenantUser who, String reference, Command.OnReturn command, CommandOptions terms) {
+    ReturnLocator at = at(reference, command);
     return runner.write(
         who,
         command,
         terms,
         Optional.of(reference),
         change -> {
-          Returning.of(change, at).carryOut(command);
+          ReturnCommandHandler.of(change, at).carryOut(command);
           return new CommandRunner.Written<>(at, reference);
         },
         where -> new Outcome.Done<>(at));
   }
 
-  private static ReturnAt at(String reference, Command.OnReturn command) {
-    return new ReturnAt(reference, command.review(), command.step(), command.agency());
+  private static ReturnLocator at(String reference, Command.OnReturn command) {
+    return new ReturnLocator(reference, command.review(), command.step(), command.agency());
   }
 }

@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import org.candour.casework.cases.CaseView;
 import org.candour.criteria.Value;
 import org.candour.engine.access.ReturnReaders;
-import org.candour.engine.progress.StepStanding;
-import org.candour.form.Ask;
+import org.candour.engine.progress.StepStatus;
+import org.candour.form.PathwayQuestion;
 import org.candour.pathway.Step;
 import org.candour.tenancy.PersonId;
-import org.candour.time.When;
+import org.candour.time.EventTime;
 
 /**
  * A return as shown to people at its agency.
@@ -27,14 +27,14 @@ import org.candour.time.When;
  */
 public record ReturnView(
     CaseView inCase,
-    ReturnAt at,
+    ReturnLocator at,
     String agencyName,
-    StepStanding standing,
-    List<Ask> asks,
+    StepStatus standing,
+    List<PathwayQuestion> asks,
     Optional<String> words,
     List<Saved> saved,
     Optional<Sent> sent,
-    Optional<Word> word,
+    Optional<Approval> word,
     List<Colleague> colleagues) {
   public ReturnView {
     colleagues = List.copyOf(colleagues);
@@ -45,10 +45,10 @@ public record ReturnView(
   /** Creates a view of a return that needs no approval. */
   public ReturnView(
       CaseView inCase,
-      ReturnAt at,
+      ReturnLocator at,
       String agencyName,
-      StepStanding standing,
-      List<Ask> asks,
+      StepStatus standing,
+      List<PathwayQuestion> asks,
       Optional<String> words,
       List<Saved> saved,
       Optional<Sent> sent) {
@@ -65,7 +65,7 @@ public record ReturnView(
    * @param answer the response that the agency proposes to give
    * @param handedBack the manager's reason for handing it back; empty while approval is pending
    */
-  public record Word(
+  public record Approval(
       String writer,
       String manager,
       Instant at,
@@ -94,7 +94,8 @@ public record ReturnView(
    * @param read when the deciding body first read it; while empty, the return can still be
    *     withdrawn
    */
-  public record Sent(long place, String by, When when, String answer, Optional<Instant> read) {}
+  public record Sent(
+      long place, String by, EventTime when, String answer, Optional<Instant> read) {}
 
   /** Who will be able to read it once it is sent. */
   public List<String> readers() {

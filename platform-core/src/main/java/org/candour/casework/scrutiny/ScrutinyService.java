@@ -4,16 +4,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.InclusiveDateRange;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Period;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.people.PartnershipJournal;
 import org.candour.casework.request.CommandRunner;
 import org.candour.casework.request.PartnershipData;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
-import org.candour.casework.request.Undone;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.request.RollbackException;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.ReadKind;
 import org.candour.engine.Engine;
@@ -26,7 +26,7 @@ import org.candour.engine.scrutiny.ReviewFigures;
 public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
 
   /** The cases received in a period. */
-  public Optional<Scrutinised> cases(Who who, Period period) {
+  public Optional<ScrutinisedCases> cases(TenantUser who, InclusiveDateRange period) {
     return queries.find(
         who,
         ReadKind.COMPARISON,
@@ -36,43 +36,46 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
                 : Optional.empty());
   }
 
-  private Scrutinised cases(Request request, Period period) {
+  private ScrutinisedCases cases(RequestContext request, InclusiveDateRange period) {
     List<CaseRow> rows =
         request.tx().cases().received(request.partnership(), period.start(), period.end());
     Instant now = queries.now();
     List<List<ReviewFigures>> cases =
         request.data().storedCases(rows).stream()
-            .filter(one -> !Engine.access(one.caseFile()).excluded().containsKey(request.person()))
-            .map(one -> Engine.figures(one.caseFile(), now))
+            .filter(
+                storedCase ->
+                    !Engine.access(storedCase.caseFile()).excluded().containsKey(request.person()))
+            .map(storedCase -> Engine.figures(storedCase.caseFile(), now))
             .toList();
-    request.readings().compared(request.caller());
-    return new Scrutinised(request.caller(), cases);
+    request.accessLog().logComparison(request.caller());
+    return new ScrutinisedCases(request.caller(), cases);
   }
 
   /** Lists the samples drawn, newest first. */
-  public Optional<List<SampleView.Row>> samples(Who who) {
-    return queries.find(who, ReadKind.CASE, request -> new Samples(request).all());
+  public Optional<List<SampleView.Row>> samples(TenantUser who) {
+    return queries.find(who, ReadKind.CASE, request -> new AuditSampler(request).all());
   }
 
   /**
    * Returns the sample at a sequence number of the partnership's journal, with the result of
    * repeating the draw. The read is recorded in the access log of each of its cases.
    */
-  public Optional<SampleView> sample(Who who, long place) {
-    return queries.find(who, ReadKind.SAMPLE, request -> new Samples(request).at(place));
+  public Optional<SampleView> sample(TenantUser who, long place) {
+    return queries.find(who, ReadKind.SAMPLE, request -> new AuditSampler(request).at(place));
   }
 
   /** Draws a sample of cases for an audit and records it in the partnership's journal. */
-  public Outcome<SampleView> draw(Who who, Command.DrawSample command, Terms terms) {
+  public Outcome<SampleView> draw(
+      TenantUser who, Command.DrawSample command, CommandOptions terms) {
     return runner.write(
         who,
         command,
         terms,
         Optional.empty(),
         act -> {
-          Samples samples = new Samples(act.request());
-          if (!samples.areSeen()) {
-            throw new Undone(new Outcome.NotFound<>("sample"));
+          AuditSampler samples = new AuditSampler(act.request());
+          if (!samples.isVisibleToCaller()) {
+            throw new RollbackException(new Outcome.NotFound<>("sample"));
           }
           PartnershipJournal own = PartnershipJournal.of(act.request());
           PartnershipData.Journal after =

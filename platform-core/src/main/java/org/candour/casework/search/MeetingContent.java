@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.files.AttachmentService;
 import org.candour.casework.files.FileView;
 import org.candour.casework.meetings.MeetingFiles;
 import org.candour.casework.minutes.MinutesPart;
 import org.candour.casework.minutes.MinutesReader;
 import org.candour.casework.minutes.MinutesView;
-import org.candour.casework.request.Request;
+import org.candour.casework.request.RequestContext;
 import org.candour.casework.store.Ids;
 import org.candour.casework.store.MeetingItemRow;
 import org.candour.casework.store.MeetingRow;
-import org.candour.journal.Entry;
-import org.candour.time.Civil;
+import org.candour.journal.JournalEntry;
+import org.candour.time.LondonTime;
 
 /**
  * The minutes and files of one meeting, as far as the user may see them.
@@ -35,12 +35,12 @@ public record MeetingContent(
     List<FileView> files) {
 
   /** Loads a meeting through the user's views of its minutes and files. */
-  public static MeetingContent load(Request request, MeetingRow row) {
+  public static MeetingContent load(RequestContext request, MeetingRow row) {
     Map<String, String> caseOfItem =
         request.tx().meetings().items(request.partnership(), row.body(), row.meeting()).stream()
             .collect(Collectors.toMap(MeetingItemRow::item, MeetingItemRow::caseId));
     MeetingFiles meetingFiles = new MeetingFiles(request);
-    List<Entry> attached = meetingFiles.entries(row.body(), row.meeting());
+    List<JournalEntry> attached = meetingFiles.entries(row.body(), row.meeting());
     boolean visible =
         !attached.isEmpty() && meetingFiles.open(row.body(), row.meeting()).isPresent();
     return new MeetingContent(
@@ -49,7 +49,7 @@ public record MeetingContent(
         new MinutesReader(request).versions(row.body(), row.meeting()),
         caseOfItem,
         visible
-            ? allVersions(Attachments.files(request, Ids.ofBody(row.body()), attached))
+            ? allVersions(AttachmentService.files(request, Ids.ofBody(row.body()), attached))
             : List.of());
   }
 
@@ -64,7 +64,7 @@ public record MeetingContent(
 
   /** For example "Review Panel, 14 January 2026". */
   public String title() {
-    return bodyName + ", " + Civil.words(row.starts().day());
+    return bodyName + ", " + LondonTime.format(row.starts().day());
   }
 
   /** The case that a part of the minutes is about; empty for the general parts. */

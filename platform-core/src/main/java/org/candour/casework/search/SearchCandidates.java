@@ -9,19 +9,19 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
-import org.candour.casework.cases.CaseViews;
-import org.candour.casework.request.Request;
+import org.candour.casework.cases.CaseViewBuilder;
+import org.candour.casework.request.RequestContext;
+import org.candour.casework.store.AccessScope;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.Ids;
 import org.candour.casework.store.MeetingRow;
-import org.candour.casework.store.OpenTo;
 import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.casework.store.notes.OwnNoteRow;
 import org.candour.engine.Engine;
-import org.candour.engine.meetings.Keepers;
+import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.ruling.Authority;
-import org.candour.journal.Happening;
-import org.candour.journal.Subject;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
 
 /**
  * Selects the cases and meetings that are worth searching.
@@ -29,11 +29,11 @@ import org.candour.journal.Subject;
  * <p>Building a user's view is the expensive part of a search, so stored text is checked first. A
  * candidate is never a result by itself: it counts only if the user's view matches too.
  */
-public record SearchCandidates(Request request) {
+public record SearchCandidates(RequestContext request) {
   /** The user's access, as list queries need it. */
-  public OpenTo scope() {
-    return OpenTo.of(
-        Engine.standing(
+  public AccessScope scope() {
+    return AccessScope.of(
+        Engine.accessProfile(
             request.data().history(),
             request.data().appointments(),
             request.person(),
@@ -42,7 +42,7 @@ public record SearchCandidates(Request request) {
 
   /** Every case that the user can open, the newest first. */
   public List<CaseRow> accessibleCases() {
-    return request.tx().cases().openTo(request.partnership(), scope());
+    return request.tx().cases().accessibleTo(request.partnership(), scope());
   }
 
   /** The user's view of a case; empty without access, or while a declaration is outstanding. */
@@ -53,7 +53,7 @@ public record SearchCandidates(Request request) {
         .cases()
         .byId(request.partnership(), row.id())
         .flatMap(request::open)
-        .map(opened -> new CaseViews(request).ofCase(opened, Optional.empty()))
+        .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
         .filter(view -> view.toDeclare().isEmpty());
   }
 
@@ -91,7 +91,9 @@ public record SearchCandidates(Request request) {
         .flatMap(framework -> framework.bodies().keySet().stream())
         .distinct()
         .filter(
-            body -> request.caller().scrutinises() || Keepers.are(request.person(), body, today))
+            body ->
+                request.caller().scrutinises()
+                    || MeetingRecorders.includes(request.person(), body, today))
         .toList();
   }
 
@@ -101,16 +103,16 @@ public record SearchCandidates(Request request) {
         request.tx().journals().values(request.partnership(), subject), matcher)) {
       return Stream.empty();
     }
-    return request.data().journal(Subject.ofBody(body), subject).entries().stream()
+    return request.data().journal(JournalSubject.ofBody(body), subject).entries().stream()
         .filter(entry -> SearchableText.matches(entry, matcher))
         .flatMap(entry -> meetingOf(entry.what()).stream());
   }
 
-  private static Optional<String> meetingOf(Happening event) {
-    if (event instanceof Happening.MinutesSent sent) {
+  private static Optional<String> meetingOf(JournalEvent event) {
+    if (event instanceof JournalEvent.MinutesSent sent) {
       return Optional.of(sent.meeting());
     }
-    return event instanceof Happening.MeetingFileAttached attached
+    return event instanceof JournalEvent.MeetingFileAttached attached
         ? Optional.of(attached.meeting())
         : Optional.empty();
   }

@@ -1,7 +1,7 @@
 package org.candour.casework.search;
 
 import java.util.List;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 
 /**
  * One page of an ordinary search. Cases and meetings are paged side by side, each with its total.
@@ -10,7 +10,9 @@ import org.candour.casework.request.Lists;
  * @param notSearched empty when cases were only listed or looked up by reference
  */
 public record SearchResults(
-    Lists.Page<Lists.CaseRow> cases, Lists.Page<MeetingMatch> meetings, List<String> notSearched) {
+    ListRows.Page<ListRows.CaseRow> cases,
+    ListRows.Page<MeetingMatch> meetings,
+    List<String> notSearched) {
 
   /**
    * A meeting that matches.
@@ -20,13 +22,13 @@ public record SearchResults(
   public record MeetingMatch(String body, String meeting, String title, boolean inMinutes) {}
 
   /** A plain list of cases, for which no text was searched. */
-  public static SearchResults listing(Lists.Page<Lists.CaseRow> cases) {
+  public static SearchResults listing(ListRows.Page<ListRows.CaseRow> cases) {
     return new SearchResults(
-        cases, Lists.Page.of(List.of(), cases.number(), cases.size()), List.of());
+        cases, ListRows.Page.of(List.of(), cases.number(), cases.size()), List.of());
   }
 
   /** The list with more pages, which decides how many there are. */
-  public Lists.Page<?> longerList() {
+  public ListRows.Page<?> longerList() {
     return meetings.total() > cases.total() ? meetings : cases;
   }
 }

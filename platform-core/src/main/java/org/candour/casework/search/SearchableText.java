@@ -7,14 +7,14 @@ import java.util.stream.Stream;
 import org.candour.casework.journal.JournalFormat;
 import org.candour.casework.store.StoredValue;
 import org.candour.criteria.Value;
-import org.candour.journal.Entry;
+import org.candour.journal.JournalEntry;
 
 /** Extracts the text of answers, in the units that a search matches against. */
 public final class SearchableText {
   private SearchableText() {}
 
   /** Whether any answer of the entry matches. */
-  public static boolean matches(Entry entry, Predicate<String> matcher) {
+  public static boolean matches(JournalEntry entry, Predicate<String> matcher) {
     return entry.what().answers().values().stream().flatMap(SearchableText::of).anyMatch(matcher);
   }
 

@@ -5,23 +5,23 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 
 /** Derives encryption keys from one master secret, which is stored outside the database. */
-public record PartnershipKeys(Octets secret) {
+public record PartnershipKeys(ByteString secret) {
 
   /**
    * Derives a partnership's AES key for one purpose, using HMAC-SHA256.
    *
    * @param purpose a label that must never change
    */
-  public SecretKey of(PartnershipId p, String purpose) {
+  public SecretKey of(PartnershipId partnership, String purpose) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
       mac.init(new SecretKeySpec(secret.array(), "HmacSHA256"));
-      String said = "candour " + purpose + " 1 " + p;
-      return new SecretKeySpec(mac.doFinal(said.getBytes(StandardCharsets.UTF_8)), "AES");
+      String label = "candour " + purpose + " 1 " + partnership;
+      return new SecretKeySpec(mac.doFinal(label.getBytes(StandardCharsets.UTF_8)), "AES");
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java has HMAC with SHA-256", e);
     }

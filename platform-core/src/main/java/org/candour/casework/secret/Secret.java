@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,34 +19,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Secret {
   private static final SecureRandom RANDOM = new SecureRandom();
-  private static final Pattern WORDS = Pattern.compile("[A-Za-z0-9_-]{43}");
+  private static final Pattern FORMAT = Pattern.compile("[A-Za-z0-9_-]{43}");
   private static final int BYTES = 32;
 
   private final String words;
 
-  private Secret(String words) {
-    this.words = words;
+  private Secret(String value) {
+    this.words = value;
   }
 
   /** Generates a random secret. */
-  public static Secret made() {
-    byte[] chance = new byte[BYTES];
-    RANDOM.nextBytes(chance);
-    return new Secret(Base64.getUrlEncoder().withoutPadding().encodeToString(chance));
+  public static Secret generate() {
+    byte[] randomBytes = new byte[BYTES];
+    RANDOM.nextBytes(randomBytes);
+    return new Secret(Base64.getUrlEncoder().withoutPadding().encodeToString(randomBytes));
   }
 
   /** Parses a cookie value. Returns empty if it is missing or malformed. */
   public static Optional<Secret> of(@Nullable String cookie) {
-    return Optional.ofNullable(cookie).filter(c -> WORDS.matcher(c).matches()).map(Secret::new);
+    return Optional.ofNullable(cookie).filter(c -> FORMAT.matcher(c).matches()).map(Secret::new);
   }
 
   /** Returns the secret as it appears in the cookie. */
-  public String words() {
+  public String value() {
     return words;
   }
 
   /** Derives a 256-bit value with HMAC-SHA256. The result reveals nothing about the secret. */
-  public byte[] derived(String purpose) {
+  public byte[] derive(String purpose) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
       mac.init(new SecretKeySpec(words.getBytes(StandardCharsets.US_ASCII), "HmacSHA256"));
@@ -57,14 +57,14 @@ public final class Secret {
   }
 
   /** Returns the hash that the service stores instead of the secret. */
-  public Octets hash() {
+  public ByteString hash() {
     return hash(words.getBytes(StandardCharsets.US_ASCII));
   }
 
   /** Returns the SHA-256 hash of the bytes. */
-  public static Octets hash(byte[] bytes) {
+  public static ByteString hash(byte[] bytes) {
     try {
-      return Octets.of(MessageDigest.getInstance("SHA-256").digest(bytes));
+      return ByteString.of(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java has SHA-256", e);
     }

@@ -2,8 +2,8 @@ package org.candour.casework.store;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.criteria.WhoItIsAbout;
-import org.candour.proof.Octets;
+import org.candour.criteria.CaseSubject;
+import org.candour.proof.ByteString;
 
 /**
  * A row in the case list. Everything except the id, reference and opening time is projected from
@@ -22,9 +22,9 @@ public record CaseRow(
     String status,
     Optional<Instant> nextDueAt,
     Instant updatedAt,
-    Octets tag,
+    ByteString tag,
     String calendar,
-    WhoItIsAbout about) {
+    CaseSubject about) {
 
   /** Creates a row for a case whose subject is not named. */
   public CaseRow(
@@ -35,7 +35,7 @@ public record CaseRow(
       String status,
       Optional<Instant> nextDueAt,
       Instant updatedAt,
-      Octets tag,
+      ByteString tag,
       String calendar) {
     this(
         id,
@@ -47,6 +47,6 @@ public record CaseRow(
         updatedAt,
         tag,
         calendar,
-        WhoItIsAbout.nobody());
+        CaseSubject.unknown());
   }
 }

@@ -1,14 +1,14 @@
 package org.candour.casework.store;
 
 import java.util.Optional;
-import org.candour.criteria.WhoItIsAbout;
+import org.candour.criteria.CaseSubject;
 
 /** A deadline in a list that spans journals, with the case reference if it belongs to a case. */
 public record DueItem(
-    String subject, Optional<String> caseReference, WhoItIsAbout about, DueRow row) {
+    String subject, Optional<String> caseReference, CaseSubject about, DueRow row) {
   /** Creates an item without a named case subject. */
   public DueItem(String subject, Optional<String> caseReference, DueRow row) {
-    this(subject, caseReference, WhoItIsAbout.nobody(), row);
+    this(subject, caseReference, CaseSubject.unknown(), row);
   }
 
   /** The page size, in rows. */

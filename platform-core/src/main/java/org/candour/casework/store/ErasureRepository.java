@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.casework.store.notes.OwnNoteRow;
-import org.candour.casework.store.returns.ReturnOf;
+import org.candour.casework.store.returns.ReturnKey;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -13,28 +13,28 @@ import org.candour.tenancy.PartnershipId;
  */
 public interface ErasureRepository {
   /** Every return of a case that has draft answers or an approval request. */
-  List<ReturnOf> draftReturns(PartnershipId p, String caseId);
+  List<ReturnKey> draftReturns(PartnershipId partnership, String caseId);
 
   /** Deletes one draft answer. */
-  void deleteDraftAnswer(PartnershipId p, ReturnOf draft, String field);
+  void deleteDraftAnswer(PartnershipId partnership, ReturnKey draft, String field);
 
   /** Every user's private notes on a case. */
-  List<OwnNoteRow> privateNotes(PartnershipId p, String caseId);
+  List<OwnNoteRow> privateNotes(PartnershipId partnership, String caseId);
 
   /** The draft minutes of a meeting. */
-  List<MinutesTextRow> draftMinutes(PartnershipId p, String meeting);
+  List<MinutesTextRow> draftMinutes(PartnershipId partnership, String meeting);
 
   /** Deletes the draft returns, private notes and draft minutes of a case. */
-  void deleteDrafts(PartnershipId p, String caseId);
+  void deleteDrafts(PartnershipId partnership, String caseId);
 
   /** How many generated pack files an erasure in this journal deletes. */
-  int countPackFiles(PartnershipId p, String subject);
+  int countPackFiles(PartnershipId partnership, String subject);
 
   /** How many unexpired forms are saved for users whose session ended. */
-  int countSavedForms(PartnershipId p, Instant now);
+  int countSavedForms(PartnershipId partnership, Instant now);
 
   /** The journals that still hold a personal value. */
-  List<String> subjectsWithPersonalValues(PartnershipId p);
+  List<String> subjectsWithPersonalValues(PartnershipId partnership);
 
   /** Deletes all working data of a sandbox, including its policy drafts and webhook URLs. */
   void deleteWorkingData(PartnershipId sandbox);

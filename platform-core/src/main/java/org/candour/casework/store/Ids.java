@@ -2,7 +2,7 @@ package org.candour.casework.store;
 
 import java.security.SecureRandom;
 import java.time.Instant;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -10,33 +10,33 @@ import org.candour.tenancy.PartnershipId;
  * indexes grow at one end.
  */
 public final class Ids {
-  private static final char[] LETTERS = "0123456789abcdefghjkmnpqrstvwxyz".toCharArray();
+  private static final char[] ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz".toCharArray();
   private static final SecureRandom RANDOM = new SecureRandom();
-  private static final int TIME = 10;
-  private static final int CHANCE = 16;
+  private static final int TIME_LENGTH = 10;
+  private static final int RANDOM_LENGTH = 16;
 
   private Ids() {}
 
   public static String next(Instant now) {
-    byte[] chance = new byte[CHANCE];
-    RANDOM.nextBytes(chance);
-    return of(now.toEpochMilli(), chance);
+    byte[] randomBytes = new byte[RANDOM_LENGTH];
+    RANDOM.nextBytes(randomBytes);
+    return of(now.toEpochMilli(), randomBytes);
   }
 
   /** Returns a deterministic id for a timestamp and content. */
-  public static String of(Instant at, byte[] thing) {
-    return of(at.toEpochMilli(), Octets.of(thing).sha256().array());
+  public static String of(Instant at, byte[] content) {
+    return of(at.toEpochMilli(), ByteString.of(content).sha256().array());
   }
 
   private static String of(long at, byte[] rest) {
-    char[] id = new char[TIME + CHANCE];
+    char[] id = new char[TIME_LENGTH + RANDOM_LENGTH];
     long millis = at;
-    for (int i = TIME - 1; i >= 0; i--) {
-      id[i] = LETTERS[(int) (millis & 31)];
+    for (int i = TIME_LENGTH - 1; i >= 0; i--) {
+      id[i] = ALPHABET[(int) (millis & 31)];
       millis >>>= 5;
     }
-    for (int i = 0; i < CHANCE; i++) {
-      id[TIME + i] = LETTERS[rest[i] & 31];
+    for (int i = 0; i < RANDOM_LENGTH; i++) {
+      id[TIME_LENGTH + i] = ALPHABET[rest[i] & 31];
     }
     return new String(id);
   }
@@ -47,17 +47,17 @@ public final class Ids {
   }
 
   private static String derived(String from) {
-    byte[] hash = Octets.utf8(from).sha256().array();
-    char[] id = new char[TIME + CHANCE];
+    byte[] hash = ByteString.utf8(from).sha256().array();
+    char[] id = new char[TIME_LENGTH + RANDOM_LENGTH];
     id[0] = 'z';
     for (int i = 1; i < id.length; i++) {
-      id[i] = LETTERS[hash[i] & 31];
+      id[i] = ALPHABET[hash[i] & 31];
     }
     return new String(id);
   }
 
   /** Returns the deterministic id of a partnership's own journal. */
-  public static String ofPartnership(PartnershipId p) {
-    return derived("partnership:" + p.value());
+  public static String ofPartnership(PartnershipId partnership) {
+    return derived("partnership:" + partnership.value());
   }
 }

@@ -2,10 +2,10 @@ package org.candour.casework.store;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import org.candour.time.At;
-import org.candour.time.Civil;
-import org.candour.time.On;
-import org.candour.time.When;
+import org.candour.time.AtInstant;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
+import org.candour.time.OnDate;
 
 /** A row in the meetings projection. */
 public record MeetingRow(String body, String meeting, Instant startsAt, String state, int items) {
@@ -13,9 +13,9 @@ public record MeetingRow(String body, String meeting, Instant startsAt, String s
    * Returns the start. A meeting without a time is stored as the start of its day, when no real
    * meeting takes place.
    */
-  public When starts() {
-    LocalDate day = Civil.dayOf(startsAt);
-    return startsAt.equals(Civil.startOf(day)) ? new On(day) : new At(startsAt);
+  public EventTime starts() {
+    LocalDate day = LondonTime.dayOf(startsAt);
+    return startsAt.equals(LondonTime.startOf(day)) ? new OnDate(day) : new AtInstant(startsAt);
   }
 
   /** Returns whether the meeting is cancelled, and so left out of meeting lists. */

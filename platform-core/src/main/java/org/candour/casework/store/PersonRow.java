@@ -1,7 +1,7 @@
 package org.candour.casework.store;
 
 import java.util.Optional;
-import org.candour.body.appointment.Covering;
+import org.candour.body.appointment.CoverPeriod;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -16,7 +16,7 @@ public record PersonRow(
     String name,
     Optional<String> address,
     Optional<String> telephone,
-    Optional<Covering> cover) {
+    Optional<CoverPeriod> cover) {
 
   /** Creates a person without a telephone number or cover. */
   public PersonRow(PersonId person, String name, Optional<String> address) {

@@ -9,14 +9,14 @@ import org.candour.tenancy.PersonId;
 /** Queries that only search needs: text stored outside the journals, and who holds it. */
 public interface SearchRepository {
   /** One user's own notes, on all cases. */
-  List<OwnNoteRow> notesBy(PartnershipId p, PersonId author);
+  List<OwnNoteRow> notesBy(PartnershipId partnership, PersonId author);
 
   /** The notes of all minutes that have not been sent yet. */
-  List<MinutesTextRow> draftMinutes(PartnershipId p);
+  List<MinutesTextRow> draftMinutes(PartnershipId partnership);
 
   /** The other users who keep private notes on a case that the user can open. */
-  List<PersonId> otherNoteAuthors(PartnershipId p, OpenTo to);
+  List<PersonId> otherNoteAuthors(PartnershipId partnership, AccessScope to);
 
   /** The agencies that have a draft return on a case that the user can open. */
-  List<String> agenciesWithDrafts(PartnershipId p, OpenTo to);
+  List<String> agenciesWithDrafts(PartnershipId partnership, AccessScope to);
 }

@@ -2,7 +2,7 @@ package org.candour.casework.store;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -14,9 +14,9 @@ import org.candour.tenancy.PersonId;
  * @param ticket the encrypted token needed to end the session at the OIDC provider too
  */
 public record SessionRow(
-    Octets id,
+    ByteString id,
     PersonId person,
     Instant startedAt,
     Instant seenAt,
     Optional<Instant> endedAt,
-    Optional<Octets> ticket) {}
+    Optional<ByteString> ticket) {}

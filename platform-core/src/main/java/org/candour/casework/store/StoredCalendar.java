@@ -5,14 +5,14 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 
 /**
  * A version of a partnership's working calendar: its local closure days, one to a line as a date
  * and a reason, such as {@code 2026-12-24 office closed: staff training}.
  */
-public record StoredCalendar(int version, Instant recordedAt, Octets body) {
-  private static final int DAY = 10;
+public record StoredCalendar(int version, Instant recordedAt, ByteString body) {
+  private static final int DATE_LENGTH = 10;
 
   /** Returns the closure days in date order, each with its reason. */
   public Map<LocalDate, String> closures() {
@@ -22,7 +22,9 @@ public record StoredCalendar(int version, Instant recordedAt, Octets body) {
         .filter(line -> !line.isBlank())
         .forEach(
             line ->
-                closures.put(LocalDate.parse(line.substring(0, DAY)), line.substring(DAY).strip()));
+                closures.put(
+                    LocalDate.parse(line.substring(0, DATE_LENGTH)),
+                    line.substring(DATE_LENGTH).strip()));
     return closures;
   }
 
@@ -31,8 +33,8 @@ public record StoredCalendar(int version, Instant recordedAt, Octets body) {
     String lines =
         new TreeMap<>(closures)
             .entrySet().stream()
-                .map(one -> one.getKey() + " " + one.getValue() + "\n")
+                .map(closure -> closure.getKey() + " " + closure.getValue() + "\n")
                 .collect(Collectors.joining());
-    return new StoredCalendar(version + 1, at, Octets.utf8(lines));
+    return new StoredCalendar(version + 1, at, ByteString.utf8(lines));
   }
 }

@@ -3,7 +3,7 @@ package org.candour.casework.store;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -33,6 +33,6 @@ public record StoredEntry(
     PersonId person,
     int framework,
     int calendar,
-    Octets content,
-    Octets previous,
-    Octets hash) {}
+    ByteString content,
+    ByteString previous,
+    ByteString hash) {}

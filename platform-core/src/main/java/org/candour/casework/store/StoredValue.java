@@ -2,7 +2,7 @@ package org.candour.casework.store;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 
 /**
  * A personal value that a journal entry commits to. Erasure removes its salt and content together.
@@ -11,11 +11,12 @@ public record StoredValue(
     String id,
     String subject,
     long place,
-    Optional<Octets> salt,
-    Optional<Octets> content,
+    Optional<ByteString> salt,
+    Optional<ByteString> content,
     Optional<Instant> erasedAt) {
 
-  public static StoredValue of(String id, String subject, long place, Octets salt, Octets content) {
+  public static StoredValue of(
+      String id, String subject, long place, ByteString salt, ByteString content) {
     return new StoredValue(
         id, subject, place, Optional.of(salt), Optional.of(content), Optional.empty());
   }

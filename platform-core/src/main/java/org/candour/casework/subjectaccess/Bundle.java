@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.files.AttachmentService;
 import org.candour.casework.files.FileView;
 import org.candour.casework.files.OpenedFile;
 import org.candour.casework.request.Caller;
+import org.candour.printing.DocxWriter;
+import org.candour.printing.GeneratedPaper;
 import org.candour.printing.Passage;
-import org.candour.printing.WordWriter;
-import org.candour.printing.WrittenPaper;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /**
  * A subject access bundle as a zip file: an index, a Word document for each record, and the
@@ -35,14 +35,14 @@ public final class Bundle {
   private static final String MARKING = "OFFICIAL-SENSITIVE";
 
   private final BusinessUnitReader reader;
-  private final Attachments attachments;
+  private final AttachmentService attachments;
   private final Selection selection;
   private final Optional<Redactor> redactor;
-  private final WordWriter word = new WordWriter();
+  private final DocxWriter word = new DocxWriter();
 
   Bundle(
       BusinessUnitReader reader,
-      Attachments attachments,
+      AttachmentService attachments,
       Selection selection,
       Optional<Redactor> redactor) {
     this.reader = reader;
@@ -54,7 +54,7 @@ public final class Bundle {
   /** The download's name, which names no person. */
   public String fileName() {
     return "subject-access-"
-        + Civil.dayOf(reader.queries().now())
+        + LondonTime.dayOf(reader.queries().now())
         + (redactor.isPresent() ? "-redacted" : "-full")
         + ".zip";
   }
@@ -117,7 +117,7 @@ public final class Bundle {
   /** Every document passes through here, so none can miss the redaction. */
   private void write(ZipOutputStream zip, String path, String title, List<Passage> passages)
       throws IOException {
-    WrittenPaper paper = new WrittenPaper(title, MARKING, passages);
+    GeneratedPaper paper = new GeneratedPaper(title, MARKING, passages);
     zip.putNextEntry(new ZipEntry(path));
     word.write(redactor.map(names -> names.redact(paper)).orElse(paper), zip);
     zip.closeEntry();

@@ -9,7 +9,7 @@ import org.candour.casework.files.FileView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.search.NotSearched;
 import org.candour.printing.Passage;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /** Collects what went into a bundle, and what did not, for its index document. */
 final class BundleIndex {
@@ -49,7 +49,7 @@ final class BundleIndex {
                 + ". Prepared by "
                 + caller.name()
                 + " on "
-                + Civil.words(now)
+                + LondonTime.format(now)
                 + "."));
     passages.add(
         new Passage.Words(

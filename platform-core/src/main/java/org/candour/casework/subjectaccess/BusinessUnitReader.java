@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Who;
-import org.candour.casework.record.RecordService;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.record.AuditTrailService;
 import org.candour.casework.request.Caller;
 import org.candour.casework.request.QueryRunner;
-import org.candour.casework.request.Request;
+import org.candour.casework.request.RequestContext;
 import org.candour.casework.search.MeetingContent;
 import org.candour.casework.search.SearchCandidates;
 import org.candour.casework.store.CaseRow;
@@ -21,7 +21,7 @@ import org.candour.casework.store.ReadKind;
  * Runs the transactions of a subject access request, checking in each that the user is still in the
  * business unit.
  */
-record BusinessUnitReader(QueryRunner queries, Who who) {
+record BusinessUnitReader(QueryRunner queries, TenantUser who) {
   /** Thrown when the user has no access, or no longer has, to something that was asked for. */
   static final class NoAccessException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -41,14 +41,14 @@ record BusinessUnitReader(QueryRunner queries, Who who) {
               Caller caller = request.caller();
               if (!caller.runs()) {
                 String partnership = Ids.ofPartnership(who.partnership());
-                request.readings().refused(caller, ReadKind.SUBJECT_ACCESS, partnership);
+                request.accessLog().logRefused(caller, ReadKind.SUBJECT_ACCESS, partnership);
               }
               return Optional.of(caller.runs());
             })
         .orElse(false);
   }
 
-  <T> T read(Function<Request, T> query) {
+  <T> T read(Function<RequestContext, T> query) {
     return queries
         .find(
             who,
@@ -59,7 +59,7 @@ record BusinessUnitReader(QueryRunner queries, Who who) {
 
   List<HeldRecord> people() {
     return RecordLoader.ofPeople(
-        new RecordService(queries).ofPartnership(who).orElseThrow(NoAccessException::new));
+        new AuditTrailService(queries).ofPartnership(who).orElseThrow(NoAccessException::new));
   }
 
   /**
@@ -95,12 +95,12 @@ record BusinessUnitReader(QueryRunner queries, Who who) {
   }
 
   private static Optional<HeldRecord> loadCase(
-      Request request, CaseRow row, List<MeetingContent> meetings, String stage) {
+      RequestContext request, CaseRow row, List<MeetingContent> meetings, String stage) {
     Optional<CaseView> view = new SearchCandidates(request).view(row);
     if (view.isPresent()) {
-      request.readings().subjectAccess(request.caller(), stage, row.id());
+      request.accessLog().subjectAccess(request.caller(), stage, row.id());
     } else {
-      request.readings().refused(request.caller(), ReadKind.SUBJECT_ACCESS, row.id());
+      request.accessLog().logRefused(request.caller(), ReadKind.SUBJECT_ACCESS, row.id());
     }
     return view.map(visible -> new RecordLoader(request).ofCase(visible, meetings));
   }
@@ -120,7 +120,7 @@ record BusinessUnitReader(QueryRunner queries, Who who) {
     return read(
         request -> {
           request
-              .readings()
+              .accessLog()
               .subjectAccess(request.caller(), stage, Ids.ofPartnership(request.partnership()));
           return request.caller();
         });

@@ -2,9 +2,9 @@ package org.candour.casework.subjectaccess;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.casework.files.AttachmentTarget;
 import org.candour.casework.files.FileView;
-import org.candour.casework.files.Where;
-import org.candour.criteria.WhoItIsAbout;
+import org.candour.criteria.CaseSubject;
 import org.candour.printing.Passage;
 
 /**
@@ -18,14 +18,14 @@ import org.candour.printing.Passage;
 record HeldRecord(
     RecordId id,
     String title,
-    WhoItIsAbout subject,
+    CaseSubject subject,
     List<RecordSection> sections,
     List<Attachment> files,
     List<String> knownNames,
     List<String> omissions) {
 
   /** A file, with the case or meeting from which it is opened. */
-  record Attachment(Where where, FileView file) {}
+  record Attachment(AttachmentTarget where, FileView file) {}
 
   /** Only the passages, and the files by name, that match. */
   HeldRecord extracts(PersonQuery query) {

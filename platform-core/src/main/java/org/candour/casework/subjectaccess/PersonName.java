@@ -3,7 +3,7 @@ package org.candour.casework.subjectaccess;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.criteria.PlainWords;
+import org.candour.criteria.SearchNormaliser;
 
 /**
  * A name, normalised for matching.
@@ -19,7 +19,7 @@ record PersonName(List<String> words) {
   private static final Set<String> PSEUDONYM_PREFIXES = Set.of("child", "baby", "adult");
 
   static PersonName of(String typed) {
-    List<String> words = PlainWords.wanted(typed.replace('.', ' '));
+    List<String> words = SearchNormaliser.terms(typed.replace('.', ' '));
     boolean titled = words.size() > 1 && TITLES.contains(words.get(0));
     return new PersonName(titled ? words.subList(1, words.size()) : words);
   }

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.criteria.WhoItIsAbout;
-import org.candour.time.Civil;
+import org.candour.criteria.CaseSubject;
+import org.candour.time.LondonTime;
 
 /** The person to search for. A text matches if it has any of the names, or the date of birth. */
 public final class PersonQuery {
@@ -79,7 +79,7 @@ public final class PersonQuery {
   /** The names and date of birth, for the bundle's index. */
   String describe() {
     return String.join("; ", typedNames)
-        + born.map(date -> "; born " + Civil.words(date)).orElse("");
+        + born.map(date -> "; born " + LondonTime.format(date)).orElse("");
   }
 
   boolean matches(String text) {
@@ -87,16 +87,16 @@ public final class PersonQuery {
   }
 
   /** Whether a case is about a person of this name, with no different date of birth. */
-  boolean isSubject(WhoItIsAbout subject) {
+  boolean isSubject(CaseSubject subject) {
     boolean bornOtherwise =
         born.isPresent() && subject.born().filter(date -> !matches(date)).isPresent();
     return !bornOtherwise && subject.names().stream().anyMatch(this::matches);
   }
 
   /** Whether the subject of a case has this date of birth, or a name one letter away. */
-  boolean resembles(WhoItIsAbout subject) {
+  boolean resembles(CaseSubject subject) {
     return subject.born().filter(this::matches).isPresent()
-        || names.stream().anyMatch(name -> subject.isCalledLike(name.words()));
+        || names.stream().anyMatch(name -> subject.matchesNameFuzzily(name.words()));
   }
 
   /** The text around the first match. */

@@ -9,21 +9,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.casework.request.Lists;
-import org.candour.casework.request.Request;
+import org.candour.casework.request.ListRows;
+import org.candour.casework.request.RequestContext;
 import org.candour.casework.search.Batches;
 import org.candour.casework.search.MeetingContent;
 import org.candour.casework.search.SearchCandidates;
 import org.candour.casework.search.SearchableText;
+import org.candour.casework.store.AccessScope;
 import org.candour.casework.store.CaseRow;
 import org.candour.casework.store.Ids;
 import org.candour.casework.store.MeetingRow;
-import org.candour.casework.store.OpenTo;
 import org.candour.casework.store.PageOfCases;
 import org.candour.casework.subjectaccess.SubjectAccessResults.Excerpt;
 import org.candour.casework.subjectaccess.SubjectAccessResults.Result;
 import org.candour.tenancy.PartnershipId;
-import org.candour.wording.NameOrder;
+import org.candour.wording.NameComparator;
 
 /**
  * Searches every case, meeting and person's record that the user can read for one person.
@@ -56,7 +56,7 @@ record PersonSearch(BusinessUnitReader reader, PersonQuery query) {
     all.sort(Comparator.comparing(result -> !result.aboutPerson()));
     all.addAll(meetings);
     all.addAll(people);
-    return reader.read(request -> finish(request, Lists.Page.of(all, page, PageOfCases.SIZE)));
+    return reader.read(request -> finish(request, ListRows.Page.of(all, page, PageOfCases.SIZE)));
   }
 
   private List<Result> cases(Map<String, List<MeetingContent>> minutesByCase, boolean everyCase) {
@@ -85,18 +85,19 @@ record PersonSearch(BusinessUnitReader reader, PersonQuery query) {
     return results;
   }
 
-  private boolean storedTextMatches(Request request, CaseRow row) {
+  private boolean storedTextMatches(RequestContext request, CaseRow row) {
     return SearchableText.mayMatch(
         request.tx().journals().values(request.partnership(), row.id()), query::matches);
   }
 
-  private Optional<Result> search(Request request, CaseRow row, List<MeetingContent> minutes) {
+  private Optional<Result> search(
+      RequestContext request, CaseRow row, List<MeetingContent> minutes) {
     Optional<Result> result =
         new SearchCandidates(request)
             .view(row)
             .flatMap(view -> result(new RecordLoader(request).ofCase(view, minutes)));
     if (result.isPresent()) {
-      request.readings().subjectAccess(request.caller(), STAGE, row.id());
+      request.accessLog().subjectAccess(request.caller(), STAGE, row.id());
     }
     return result;
   }
@@ -129,20 +130,21 @@ record PersonSearch(BusinessUnitReader reader, PersonQuery query) {
   }
 
   /** Logs the search itself, found or not, and adds who holds what could not be searched. */
-  private static SubjectAccessResults finish(Request request, Lists.Page<Result> results) {
-    PartnershipId p = request.partnership();
-    request.readings().subjectAccess(request.caller(), STAGE, Ids.ofPartnership(p));
-    OpenTo scope = new SearchCandidates(request).scope();
+  private static SubjectAccessResults finish(
+      RequestContext request, ListRows.Page<Result> results) {
+    PartnershipId partnership = request.partnership();
+    request.accessLog().subjectAccess(request.caller(), STAGE, Ids.ofPartnership(partnership));
+    AccessScope scope = new SearchCandidates(request).scope();
     Map<String, String> names = request.data().names();
     return new SubjectAccessResults(
         results,
-        request.tx().search().otherNoteAuthors(p, scope).stream()
+        request.tx().search().otherNoteAuthors(partnership, scope).stream()
             .map(author -> names.getOrDefault(author.value(), author.value()))
-            .sorted(NameOrder.UK)
+            .sorted(NameComparator.UK)
             .toList(),
-        request.tx().search().agenciesWithDrafts(p, scope).stream()
+        request.tx().search().agenciesWithDrafts(partnership, scope).stream()
             .map(request.caller().framework().register()::agencyName)
-            .sorted(NameOrder.UK)
+            .sorted(NameComparator.UK)
             .toList());
   }
 }

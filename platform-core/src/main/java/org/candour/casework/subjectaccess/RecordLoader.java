@@ -10,32 +10,32 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.files.AttachmentService;
+import org.candour.casework.files.AttachmentTarget;
 import org.candour.casework.files.FileView;
-import org.candour.casework.files.Where;
 import org.candour.casework.minutes.MinutesPart;
 import org.candour.casework.minutes.MinutesView;
 import org.candour.casework.record.PeopleHistory;
-import org.candour.casework.request.Request;
+import org.candour.casework.request.RequestContext;
 import org.candour.casework.search.MeetingContent;
-import org.candour.casework.store.MeetingOfCase;
+import org.candour.casework.store.CaseMeetingRow;
 import org.candour.casework.store.MeetingRow;
+import org.candour.criteria.CaseSubject;
 import org.candour.criteria.Value;
-import org.candour.criteria.WhoItIsAbout;
 import org.candour.engine.people.PersonRecords;
 import org.candour.form.Field;
 import org.candour.form.FieldKind;
 import org.candour.journal.AttachedFile;
-import org.candour.journal.Entry;
+import org.candour.journal.JournalEntry;
 import org.candour.printing.Passage;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
-import org.candour.wording.CaseEntryWords;
-import org.candour.wording.EntryWords;
-import org.candour.wording.PeopleEntryWords;
+import org.candour.time.LondonTime;
+import org.candour.wording.CaseEntryFormatter;
+import org.candour.wording.FormattedEntry;
+import org.candour.wording.PartnershipEntryFormatter;
 
 /** Builds the {@link HeldRecord} of a case, meeting or person from the user's own views. */
-record RecordLoader(Request request) {
+record RecordLoader(RequestContext request) {
   /** No framework marks a field as a person's name, so this goes by its id. */
   private static final Pattern NAME_FIELD =
       Pattern.compile("(.*-)?(names?|surname|known-as)(-.*)?");
@@ -44,12 +44,12 @@ record RecordLoader(Request request) {
   HeldRecord ofCase(CaseView view, List<MeetingContent> meetings) {
     List<RecordSection> sections = new ArrayList<>();
     List<String> names = new ArrayList<>();
-    CaseEntryWords words = view.words();
-    for (Entry entry : view.history()) {
+    CaseEntryFormatter words = view.words();
+    for (JournalEntry entry : view.history()) {
       List<Passage> answers = new ArrayList<>();
       for (Field field : words.fields(entry)) {
         Value value = entry.what().answers().getOrDefault(field.id(), new Value.Nil());
-        if (entry.what().attaches().isEmpty() || !field.id().equals(AttachedFile.HASH)) {
+        if (entry.what().attachedFile().isEmpty() || !field.id().equals(AttachedFile.HASH)) {
           answers.add(passage(field, value));
         }
         names(field, value).forEach(names::add);
@@ -58,8 +58,8 @@ record RecordLoader(Request request) {
     }
     List<HeldRecord.Attachment> files = new ArrayList<>();
     for (FileView file :
-        MeetingContent.allVersions(Attachments.files(request, view.id(), view.history()))) {
-      files.add(new HeldRecord.Attachment(new Where.InCase(view.reference()), file));
+        MeetingContent.allVersions(AttachmentService.files(request, view.id(), view.history()))) {
+      files.add(new HeldRecord.Attachment(new AttachmentTarget.InCase(view.reference()), file));
     }
     List<String> omissions = new ArrayList<>();
     for (MeetingContent meeting : meetings) {
@@ -79,7 +79,7 @@ record RecordLoader(Request request) {
     return new HeldRecord(
         new RecordId(RecordId.Kind.CASE, view.reference()),
         "Case " + view.reference(),
-        WhoItIsAbout.of(view.assessment().facts()),
+        CaseSubject.of(view.assessment().facts()),
         sections,
         files,
         names,
@@ -89,7 +89,7 @@ record RecordLoader(Request request) {
   /** The meetings that had the case on their agenda, oldest first. */
   List<MeetingRow> meetingsOf(String caseId) {
     return request.tx().meetings().ofCase(request.partnership(), caseId).stream()
-        .map(MeetingOfCase::meeting)
+        .map(CaseMeetingRow::meeting)
         .distinct()
         .sorted(Comparator.comparing(MeetingRow::startsAt))
         .toList();
@@ -103,14 +103,14 @@ record RecordLoader(Request request) {
           new RecordSection(
               "File attached to the meeting",
               false,
-              Civil.words(file.attached()) + ". Attached by " + file.by() + ".",
+              LondonTime.format(file.attached()) + ". Attached by " + file.by() + ".",
               List.of(),
               List.of(new Passage.Answer("File name", file.name()))));
     }
     return new HeldRecord(
         new RecordId(RecordId.Kind.MEETING, meeting.row().body() + "/" + meeting.row().meeting()),
         meeting.title(),
-        WhoItIsAbout.nobody(),
+        CaseSubject.unknown(),
         sections,
         attachments(meeting),
         List.of(),
@@ -119,9 +119,9 @@ record RecordLoader(Request request) {
 
   /** One record for each of the partnership's own people, from its journal. */
   static List<HeldRecord> ofPeople(PeopleHistory history) {
-    PeopleEntryWords words = history.words();
+    PartnershipEntryFormatter words = history.entryFormatter();
     List<HeldRecord> records = new ArrayList<>();
-    for (Map.Entry<PersonId, List<Entry>> person :
+    for (Map.Entry<PersonId, List<JournalEntry>> person :
         PersonRecords.in(history.entries()).entries().entrySet()) {
       String id = person.getKey().value();
       String name = history.people().names().getOrDefault(id, id);
@@ -129,7 +129,7 @@ record RecordLoader(Request request) {
           new HeldRecord(
               new RecordId(RecordId.Kind.PERSON, id),
               "Roles and contact details of " + name,
-              new WhoItIsAbout(List.of(name), Optional.empty()),
+              new CaseSubject(List.of(name), Optional.empty()),
               person.getValue().stream().map(words::of).map(RecordLoader::personSection).toList(),
               List.of(),
               List.of(),
@@ -138,7 +138,7 @@ record RecordLoader(Request request) {
     return records;
   }
 
-  private static RecordSection personSection(EntryWords entry) {
+  private static RecordSection personSection(FormattedEntry entry) {
     return section(
         entry,
         entry.answers().stream()
@@ -146,7 +146,7 @@ record RecordLoader(Request request) {
             .toList());
   }
 
-  private static RecordSection section(EntryWords entry, List<Passage> answers) {
+  private static RecordSection section(FormattedEntry entry, List<Passage> answers) {
     List<Passage> content = new ArrayList<>();
     entry.says().forEach(sentence -> content.add(new Passage.Words(sentence)));
     content.addAll(answers);
@@ -229,7 +229,8 @@ record RecordLoader(Request request) {
   }
 
   private static List<HeldRecord.Attachment> attachments(MeetingContent meeting) {
-    Where where = new Where.AtMeeting(meeting.row().body(), meeting.row().meeting());
+    AttachmentTarget where =
+        new AttachmentTarget.AtMeeting(meeting.row().body(), meeting.row().meeting());
     return meeting.files().stream().map(file -> new HeldRecord.Attachment(where, file)).toList();
   }
 
@@ -240,7 +241,7 @@ record RecordLoader(Request request) {
                 new RecordSection(
                     "Private note",
                     false,
-                    Civil.words(note.at()) + ". Written by " + request.caller().name() + ".",
+                    LondonTime.format(note.at()) + ". Written by " + request.caller().name() + ".",
                     List.of(),
                     List.of(new Passage.Answer("Note", note.content().utf8()))))
         .toList();

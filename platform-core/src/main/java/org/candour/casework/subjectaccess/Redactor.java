@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.candour.printing.GeneratedPaper;
 import org.candour.printing.Passage;
-import org.candour.printing.WrittenPaper;
 
 /**
  * Replaces chosen names in generated text.
@@ -57,8 +57,8 @@ public final class Redactor {
   }
 
   /** The paper with every text redacted, including the title that becomes its metadata. */
-  WrittenPaper redact(WrittenPaper paper) {
-    return new WrittenPaper(
+  GeneratedPaper redact(GeneratedPaper paper) {
+    return new GeneratedPaper(
         redact(paper.title()), paper.marking(), paper.says().stream().map(this::redact).toList());
   }
 

@@ -1,7 +1,7 @@
 package org.candour.casework.subjectaccess;
 
 import java.util.List;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 
 /**
  * One page of the search for a person.
@@ -11,7 +11,7 @@ import org.candour.casework.request.Lists;
  * @param agenciesWithDrafts the agencies that have draft returns, on the same terms
  */
 public record SubjectAccessResults(
-    Lists.Page<Result> results, List<String> noteAuthors, List<String> agenciesWithDrafts) {
+    ListRows.Page<Result> results, List<String> noteAuthors, List<String> agenciesWithDrafts) {
 
   /**
    * A case, meeting or person's record that matches.

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.candour.casework.command.Who;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.files.AttachmentService;
 import org.candour.casework.files.FileView;
 import org.candour.casework.request.QueryRunner;
-import org.candour.wording.NameOrder;
+import org.candour.wording.NameComparator;
 
 /**
  * Answers subject access requests. It stores nothing but access log entries.
@@ -25,17 +25,17 @@ public record SubjectAccessService(QueryRunner queries) {
   private static final String PREVIEW = "preparing a bundle";
 
   /** Whether the user may answer subject access requests. A refusal is logged. */
-  public boolean isAllowed(Who who) {
+  public boolean isAllowed(TenantUser who) {
     return new BusinessUnitReader(queries, who).isAllowed();
   }
 
   /** Page {@code page} (from 1) of the records that mention the person. */
-  public Optional<SubjectAccessResults> search(Who who, PersonQuery query, int page) {
+  public Optional<SubjectAccessResults> search(TenantUser who, PersonQuery query, int page) {
     return asBusinessUnit(who, reader -> new PersonSearch(reader, query).run(page));
   }
 
   /** The files of a selection, and the names to suggest for redaction. */
-  public Optional<BundlePreview> preview(Who who, Selection selection) {
+  public Optional<BundlePreview> preview(TenantUser who, Selection selection) {
     return asBusinessUnit(who, reader -> preview(reader, selection));
   }
 
@@ -45,7 +45,7 @@ public record SubjectAccessService(QueryRunner queries) {
    * @param redact the names to remove; empty for the full bundle with its attachments
    */
   public Optional<Bundle> bundle(
-      Who who, Selection selection, List<String> redact, Attachments attachments) {
+      TenantUser who, Selection selection, List<String> redact, AttachmentService attachments) {
     Optional<Redactor> redactor =
         redact.isEmpty() ? Optional.empty() : Optional.of(new Redactor(redact, selection.query()));
     return asBusinessUnit(
@@ -57,7 +57,7 @@ public record SubjectAccessService(QueryRunner queries) {
         });
   }
 
-  private <T> Optional<T> asBusinessUnit(Who who, Function<BusinessUnitReader, T> work) {
+  private <T> Optional<T> asBusinessUnit(TenantUser who, Function<BusinessUnitReader, T> work) {
     BusinessUnitReader reader = new BusinessUnitReader(queries, who);
     try {
       return reader.isAllowed() ? Optional.of(work.apply(reader)) : Optional.empty();
@@ -112,7 +112,7 @@ public record SubjectAccessService(QueryRunner queries) {
     return names.stream()
         .filter(name -> Redactor.problemWith(List.of(name)).isEmpty())
         .filter(name -> requester.names().stream().noneMatch(PersonName.of(name)::isSameAs))
-        .sorted(NameOrder.UK)
+        .sorted(NameComparator.UK)
         .toList();
   }
 }

@@ -3,7 +3,7 @@ package org.candour.casework.subjectaccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.candour.criteria.PlainWords;
+import org.candour.criteria.SearchNormaliser;
 
 /**
  * The words of a text with their positions, for finding names regardless of case, accents and
@@ -84,7 +84,7 @@ final class WordIndex {
   private static String normalise(String word) {
     return word.chars().allMatch(character -> character < 128)
         ? word.toLowerCase(Locale.ROOT)
-        : PlainWords.of(word).replace(" ", "");
+        : SearchNormaliser.of(word).replace(" ", "");
   }
 
   /** Where one normalised word occurs. */

@@ -12,21 +12,21 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.candour.body.Body;
 import org.candour.body.Seat;
-import org.candour.engine.access.AccessGrounds.Ground;
+import org.candour.engine.access.AccessDecision.AccessReason;
 import org.candour.engine.access.Parties.Party;
 import org.candour.engine.involved.AccessRecord;
-import org.candour.engine.involved.Concerned;
-import org.candour.engine.involved.Concerned.By;
-import org.candour.engine.involved.Concerned.Concern;
+import org.candour.engine.involved.CaseParticipants;
+import org.candour.engine.involved.CaseParticipants.Involvement;
+import org.candour.engine.involved.CaseParticipants.InvolvementKind;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.WhenRead;
+import org.candour.engine.progress.LazyList;
 import org.candour.engine.ruling.Authority;
 import org.candour.framework.Constitution;
 import org.candour.framework.Framework;
 import org.candour.pathway.Owner;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /**
  * Decides who has access to a case.
@@ -37,47 +37,49 @@ import org.candour.time.Civil;
  */
 public record AccessRules(CaseFile caseFile, Assessment whole) {
 
-  public AccessGrounds of(PersonId person) {
-    LocalDate day = Civil.dayOf(whole.about());
+  public AccessDecision of(PersonId person) {
+    LocalDate day = LondonTime.dayOf(whole.about());
     AccessRecord record = AccessRecord.of(caseFile.journal());
     if (record.excluded().containsKey(person)
-        || caseFile.held(whole.about()).heldBy(person, day).isEmpty()) {
-      return AccessGrounds.closed();
+        || caseFile.appointmentsAt(whole.about()).heldBy(person, day).isEmpty()) {
+      return AccessDecision.denied();
     }
     // A partnership-wide post settles access, so compute the list of reasons only if it is read.
     Authority authority =
         Authority.at(whole.about(), caseFile.frameworks(), caseFile.appointments());
-    return authority.office(person).isPresent()
-        ? new AccessGrounds(true, new WhenRead<>(() -> grounds(person, day, record)))
-        : new AccessGrounds(grounds(person, day, record));
+    return authority.partnershipWidePost(person).isPresent()
+        ? new AccessDecision(true, new LazyList<>(() -> reasons(person, day, record)))
+        : new AccessDecision(reasons(person, day, record));
   }
 
-  private List<Ground> grounds(PersonId person, LocalDate day, AccessRecord record) {
-    Standing standing =
-        Standing.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
-    Map<String, Ground> grounds = new LinkedHashMap<>();
-    standing.everyCase().ifPresent(post -> add(grounds, new Ground(post, true, Optional.empty())));
-    Consumer<Party> opens =
+  private List<AccessReason> reasons(PersonId person, LocalDate day, AccessRecord record) {
+    AccessProfile standing =
+        AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
+    Map<String, AccessReason> grounds = new LinkedHashMap<>();
+    standing
+        .everyCase()
+        .ifPresent(post -> add(grounds, new AccessReason(post, true, Optional.empty())));
+    Consumer<Party> addIfMember =
         party -> {
-          if (party.on(day) && standing.parties().contains(party.code())) {
-            add(grounds, new Ground(party.why(), false, party.until()));
+          if (party.appliesOn(day) && standing.parties().contains(party.code())) {
+            add(grounds, new AccessReason(party.why(), false, party.until()));
           }
         };
-    now(record).forEach(opens);
+    currentParties(record).forEach(addIfMember);
     if (grounds.isEmpty()) { // checked last, as it needs a second assessment
-      new FormerOpenings(caseFile).all().forEach(opens);
+      new LegacyAgencyAccess(caseFile).all().forEach(addIfMember);
     }
     return List.copyOf(grounds.values());
   }
 
-  private static void add(Map<String, Ground> grounds, Ground ground) {
+  private static void add(Map<String, AccessReason> grounds, AccessReason ground) {
     grounds.putIfAbsent(ground.says(), ground);
   }
 
   public Parties parties() {
     AccessRecord record = AccessRecord.of(caseFile.journal());
     Map<String, Party> all = new LinkedHashMap<>();
-    Stream.concat(now(record).stream(), new FormerOpenings(caseFile).all())
+    Stream.concat(currentParties(record).stream(), new LegacyAgencyAccess(caseFile).all())
         .forEach(party -> all.putIfAbsent(party.code(), party));
     Map<String, List<Party>> listed = new LinkedHashMap<>(readers(record));
     whole.reviews().stream()
@@ -88,8 +90,8 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
 
   /** The reviews that a person outside the business unit reads in full. */
   Set<String> reviewsReadBy(PersonId person) {
-    Standing standing =
-        Standing.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
+    AccessProfile standing =
+        AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
     AccessRecord record = AccessRecord.of(caseFile.journal());
     if (record.excluded().containsKey(person)) {
       return Set.of();
@@ -102,7 +104,8 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
                 parties.stream()
                     .noneMatch(
                         party ->
-                            party.on(standing.day()) && standing.parties().contains(party.code())));
+                            party.appliesOn(standing.day())
+                                && standing.parties().contains(party.code())));
     return Set.copyOf(readers.keySet());
   }
 
@@ -113,9 +116,9 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     whole
         .reviews()
         .forEach(review -> readers.put(review.review(), new ArrayList<>(granted(record))));
-    new Concerned(caseFile, whole)
+    new CaseParticipants(caseFile, whole)
         .all()
-        .filter(Concern::readsReview)
+        .filter(Involvement::readsReview)
         .forEach(
             concern ->
                 readers
@@ -125,7 +128,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
   }
 
   /** A step of the chair's makes the other members readers only if no post is named to chair. */
-  private List<Party> readers(Concern concern, AgencyParties agencies) {
+  private List<Party> readers(Involvement concern, AgencyParties agencies) {
     List<Party> chairs =
         concern.owner() instanceof Owner.ChairOf chair ? chair(chair, concern).toList() : List.of();
     return chairs.isEmpty() ? parties(concern, agencies).toList() : chairs;
@@ -137,51 +140,57 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
             grant ->
                 new Party(
                     Parties.person(grant.getKey()),
-                    "On request, until " + Civil.words(grant.getValue()),
+                    "On request, until " + LondonTime.format(grant.getValue()),
                     Optional.of(grant.getValue())))
         .toList();
   }
 
   /** Returns the case's current parties, including people granted access on request. */
-  private Collection<Party> now(AccessRecord record) {
+  private Collection<Party> currentParties(AccessRecord record) {
     Map<String, Party> all = new LinkedHashMap<>();
     AgencyParties agencies = new AgencyParties(caseFile, whole, record);
     Stream.concat(
             agencies.referrers(),
-            new Concerned(caseFile, whole).all().flatMap(concern -> parties(concern, agencies)))
+            new CaseParticipants(caseFile, whole)
+                .all()
+                .flatMap(concern -> parties(concern, agencies)))
         .forEach(party -> all.putIfAbsent(party.code(), party));
     granted(record).forEach(party -> all.put(party.code(), party));
     return all.values();
   }
 
-  private Stream<Party> parties(Concern concern, AgencyParties agencies) {
+  private Stream<Party> parties(Involvement concern, AgencyParties agencies) {
     Owner owner = concern.owner();
-    if (owner instanceof Owner.HolderOf it) {
-      return Stream.of(post(it.post(), concern));
+    if (owner instanceof Owner.HolderOf holderOf) {
+      return Stream.of(post(holderOf.post(), concern));
     }
-    if (owner instanceof Owner.OfAgency it) {
-      return agencies.of(it.agency(), concern);
+    if (owner instanceof Owner.OfAgency ofAgency) {
+      return agencies.of(ofAgency.agency(), concern);
     }
-    if (owner instanceof Owner.OfBody it) {
-      return body(it.body(), concern);
+    if (owner instanceof Owner.OfBody ofBody) {
+      return body(ofBody.body(), concern);
     }
-    return owner instanceof Owner.ChairOf it
+    return owner instanceof Owner.ChairOf chairOf
         ? Stream.concat(
-            chair(it, concern),
-            concern.by() == By.MORE_TIME ? Stream.empty() : body(it.body(), concern))
+            chair(chairOf, concern),
+            concern.by() == InvolvementKind.MORE_TIME
+                ? Stream.empty()
+                : body(chairOf.body(), concern))
         : Stream.empty();
   }
 
-  private static Party post(String post, Concern concern) {
+  private static Party post(String post, Involvement concern) {
     String name = concern.framework().register().postName(post);
     return new Party(Parties.post(post), name + ": " + concern.why(), Optional.empty());
   }
 
-  private Stream<Party> chair(Owner.ChairOf owner, Concern concern) {
+  private Stream<Party> chair(Owner.ChairOf owner, Involvement concern) {
     Framework framework = concern.framework();
     return Optional.ofNullable(framework.bodies().get(owner.body())).stream()
-        .map(its -> its.body().chair())
-        .map(rule -> rule.chair(whole.facts(), Civil.dayOf(whole.about()), framework.register()))
+        .map(constitution -> constitution.body().chair())
+        .map(
+            rule ->
+                rule.chair(whole.facts(), LondonTime.dayOf(whole.about()), framework.register()))
         .flatMap(chair -> chair.posts().stream().sorted())
         .map(post -> post(post, concern));
   }
@@ -190,12 +199,12 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
    * Unconditional seats share the body's party code. Conditional seats that apply to this case each
    * have their own.
    */
-  private Stream<Party> body(String id, Concern concern) {
-    Constitution its = concern.framework().bodies().get(id);
-    if (its == null) {
+  private Stream<Party> body(String id, Involvement concern) {
+    Constitution constitution = concern.framework().bodies().get(id);
+    if (constitution == null) {
       return Stream.empty();
     }
-    Body body = its.body();
+    Body body = constitution.body();
     String why = body.name() + " " + concern.says();
     return body.seatsFor(whole.facts()).stream()
         .map(seat -> new Party(code(body, seat, concern.framework()), why, Optional.empty()))

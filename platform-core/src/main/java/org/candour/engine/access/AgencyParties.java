@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.engine.access.Parties.Party;
 import org.candour.engine.involved.AccessRecord;
-import org.candour.engine.involved.AccessRecord.Part;
-import org.candour.engine.involved.Concerned.By;
-import org.candour.engine.involved.Concerned.Concern;
+import org.candour.engine.involved.AccessRecord.Representatives;
+import org.candour.engine.involved.CaseParticipants.Involvement;
+import org.candour.engine.involved.CaseParticipants.InvolvementKind;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
 import org.candour.engine.ruling.Authority;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.framework.History;
-import org.candour.journal.Happening.ReviewOpened;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.JournalEvent.ReviewOpened;
 import org.candour.pathway.Owner;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
@@ -23,14 +23,14 @@ import org.candour.tenancy.PersonId;
  * Determines who at an involved agency has access to a case: its contact for the case and the
  * people whom the contact names.
  *
- * <p>Until a contact is set, others stand in (see {@link Standing}). That extends to all the
+ * <p>Until a contact is set, others stand in (see {@link AccessProfile}). That extends to all the
  * agency's people only if something is requested of it and there is no one else to respond.
  */
 record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
 
-  Stream<Party> of(String agency, Concern concern) {
+  Stream<Party> of(String agency, Involvement concern) {
     String name = concern.framework().register().agencyName(agency);
-    Part part = record.part(agency);
+    Representatives part = record.representativesOf(agency);
     Stream<Party> named =
         part.people().stream()
             .sorted(Comparator.comparing(PersonId::value))
@@ -38,15 +38,16 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
                 person ->
                     part.contact().equals(Optional.of(person))
                         ? party(Parties.contact(agency, person), "Contact of " + name)
-                        : party(Parties.answers(agency, person), "Answers for " + name));
+                        : party(Parties.representative(agency, person), "Answers for " + name));
     if (part.contact().isPresent()) {
       return named;
     }
     String why = concern.saysOf(agency);
     Stream<Party> standIns =
-        concern.by() == By.REFERRAL
+        concern.by() == InvolvementKind.REFERRAL
             ? Stream.of(party(Parties.contact(agency), why))
-            : Stream.of(party(Parties.contact(agency), why), party(asked(agency, concern), why));
+            : Stream.of(
+                party(Parties.contact(agency), why), party(fallbackCode(agency, concern), why));
     return Stream.concat(named, standIns);
   }
 
@@ -54,16 +55,17 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
     return new Party(code, why, Optional.empty());
   }
 
-  private String asked(String agency, Concern concern) {
+  private String fallbackCode(String agency, Involvement concern) {
     return Stream.concat(Stream.of(concern.review()), whole.reviews().stream())
         .flatMap(
-            review -> decides(review.type()).map(b -> Parties.asked(agency, b, review.version())))
+            review ->
+                decidingBody(review.type()).map(b -> Parties.fallback(agency, b, review.version())))
         .findFirst()
-        .orElseGet(() -> Parties.asked(agency));
+        .orElseGet(() -> Parties.fallback(agency));
   }
 
   /** Returns the body that decides a review. */
-  static Stream<String> decides(ReviewType type) {
+  static Stream<String> decidingBody(ReviewType type) {
     return type.steps().stream()
         .filter(Step.Decision.class::isInstance)
         .map(Step::owner)
@@ -72,9 +74,9 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
   }
 
   private static Stream<String> body(Owner owner) {
-    return owner instanceof Owner.OfBody it
-        ? Stream.of(it.body())
-        : owner instanceof Owner.ChairOf it ? Stream.of(it.body()) : Stream.empty();
+    return owner instanceof Owner.OfBody ofBody
+        ? Stream.of(ofBody.body())
+        : owner instanceof Owner.ChairOf chairOf ? Stream.of(chairOf.body()) : Stream.empty();
   }
 
   /**
@@ -83,22 +85,23 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
    */
   Stream<Party> referrers() {
     return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
-        .filter(known -> known.stands() && known.what() instanceof ReviewOpened)
+        .filter(known -> known.isActive() && known.what() instanceof ReviewOpened)
         .filter(
             known ->
-                !Authority.ranThen(known.entry(), caseFile.frameworks(), caseFile.appointments()))
+                !Authority.recordedByBusinessUnit(
+                    known.entry(), caseFile.frameworks(), caseFile.appointments()))
         .map(known -> referrer((ReviewOpened) known.what(), known));
   }
 
   private Party referrer(ReviewOpened opened, KnownEntry known) {
-    History frameworks = caseFile.frameworks();
+    FrameworkHistory frameworks = caseFile.frameworks();
     String name =
         frameworks
             .version(known.entry().stamp().framework())
             .map(framework -> framework.register().agencyName(opened.agency()))
             .orElse(opened.agency());
     return party(
-        Parties.answers(opened.agency(), known.entry().stamp().by().person()),
+        Parties.representative(opened.agency(), known.entry().stamp().by().person()),
         "Referred the case for " + name);
   }
 }

@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.criteria.CaseSubject;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Value;
-import org.candour.criteria.WhoItIsAbout;
 import org.candour.engine.actions.ActionPlan;
-import org.candour.engine.progress.Answering;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.CaseRecord;
-import org.candour.engine.progress.Due;
+import org.candour.engine.progress.CaseJournalIndex;
+import org.candour.engine.progress.EndorsementHistory;
 import org.candour.engine.progress.Offer;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
-import org.candour.engine.progress.StepStanding.State;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.progress.StepStatus.State;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.ActionAgreed;
-import org.candour.journal.StepOf;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.ActionAgreed;
+import org.candour.journal.ReviewStepKey;
 import org.candour.pathway.Owner;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
@@ -38,7 +38,7 @@ import org.candour.rule.Reason;
  * @param shared the steps, or referrals, that the framework explicitly shares with the reader
  */
 record AssessmentFilter(
-    CaseFile caseFile, CaseReader reader, List<Entry> visible, Set<StepOf> shared) {
+    CaseFile caseFile, CaseReader reader, List<JournalEntry> visible, Set<ReviewStepKey> shared) {
   private static final Reason WAITING = Reason.authority("Other steps in the review come first.");
   private static final Reason NOT_NEEDED = Reason.authority("This is no longer needed.");
 
@@ -49,9 +49,9 @@ record AssessmentFilter(
    */
   Assessment apply(Assessment whole, Set<Long> withheld) {
     boolean reads = reader.reads(ReviewType.OF_CASE);
-    List<ReviewStanding> reviews = new ArrayList<>();
-    for (ReviewStanding review : whole.reviews()) {
-      ReviewStanding shown = review(review);
+    List<ReviewStatus> reviews = new ArrayList<>();
+    for (ReviewStatus review : whole.reviews()) {
+      ReviewStatus shown = review(review);
       // That a further review was opened is itself an outcome.
       if (reviews.isEmpty() || reader.reads(review.review()) || concernsReader(shown)) {
         reviews.add(shown);
@@ -79,7 +79,7 @@ record AssessmentFilter(
     return visible.stream().anyMatch(entry -> entry.place() == place);
   }
 
-  private boolean concernsReader(ReviewStanding shown) {
+  private boolean concernsReader(ReviewStatus shown) {
     String id = shown.review();
     return !shown.steps().isEmpty()
         || reader.referred(id)
@@ -96,11 +96,13 @@ record AssessmentFilter(
     Set<String> needed = new HashSet<>();
     whole.all().forEach(review -> needed.addAll(factsNeeded(review)));
     Map<String, Value> values = new HashMap<>(whole.facts().values());
-    values.keySet().removeIf(id -> !WhoItIsAbout.identifies(id) && !needed.contains(id));
-    return new CaseRecord(whole.knownAt(), caseFile.only(visible)).facts().with(values);
+    values.keySet().removeIf(id -> !CaseSubject.identifies(id) && !needed.contains(id));
+    return new CaseJournalIndex(whole.knownAt(), caseFile.withJournal(visible))
+        .facts()
+        .with(values);
   }
 
-  private Set<String> factsNeeded(ReviewStanding review) {
+  private Set<String> factsNeeded(ReviewStatus review) {
     Set<String> needed = new HashSet<>();
     review.steps().stream()
         .filter(step -> step.step() instanceof Step.Obligation && reader.hasTask(review, step))
@@ -108,7 +110,7 @@ record AssessmentFilter(
         .forEach(
             ask -> {
               ask.each().ifPresent(fact -> needed.add(fact.id()));
-              ask.onlyWhen().ifPresent(condition -> condition.reads().forEach(needed::add));
+              ask.onlyWhen().ifPresent(condition -> condition.factIds().forEach(needed::add));
             });
     if (reader.duties(review).findAny().isPresent()) {
       // A notice to a national body states when the incident happened and how serious it was.
@@ -120,14 +122,14 @@ record AssessmentFilter(
     return needed;
   }
 
-  private ReviewStanding review(ReviewStanding review) {
+  private ReviewStatus review(ReviewStatus review) {
     if (reader.reads(review.review())) {
       return review;
     }
     Set<String> outcomes = reader.knownOutcomes(review);
-    List<StepStanding> steps = new ArrayList<>();
+    List<StepStatus> steps = new ArrayList<>();
     List<Offer> offers = new ArrayList<>();
-    for (StepStanding step : review.steps()) {
+    for (StepStatus step : review.steps()) {
       String id = step.step().id();
       if (outcomes.contains(id)) {
         steps.add(outcomeOnly(step));
@@ -136,7 +138,7 @@ record AssessmentFilter(
         review.offers().stream().filter(offer -> isOffered(offer, step)).forEach(offers::add);
       }
     }
-    return new ReviewStanding(
+    return new ReviewStatus(
         review.review(),
         review.type(),
         review.version(),
@@ -151,13 +153,13 @@ record AssessmentFilter(
   }
 
   /** Other offers carry refusals that quote the criteria or the steps before. */
-  private static boolean isOffered(Offer offer, StepStanding step) {
+  private static boolean isOffered(Offer offer, StepStatus step) {
     boolean duty = step.step() instanceof Step.Obligation && step.state() != State.WAITS;
     return offer.step().equals(step.step().id()) && (duty || offer.act() == Offer.Act.EXTEND);
   }
 
-  private static StepStanding outcomeOnly(StepStanding decision) {
-    return new StepStanding(
+  private static StepStatus outcomeOnly(StepStatus decision) {
+    return new StepStatus(
         decision.step(),
         State.MET,
         List.of(),
@@ -169,16 +171,16 @@ record AssessmentFilter(
         Optional.empty(),
         Map.of(),
         Optional.empty(),
-        Answering.none());
+        EndorsementHistory.none());
   }
 
-  private StepStanding task(ReviewStanding review, StepStanding step) {
+  private StepStatus task(ReviewStatus review, StepStatus step) {
     Owner owner = step.step().owner();
     if (owner instanceof Owner.ByAgency) {
       return ownReturn(review, step);
     }
     boolean owns = step.step() instanceof Step.Obligation && reader.holds(owner, review);
-    return new StepStanding(
+    return new StepStatus(
         step.step(),
         step.state(),
         reasons(step.state()),
@@ -190,21 +192,21 @@ record AssessmentFilter(
         step.planned(),
         Map.of(),
         Optional.empty(),
-        Answering.none());
+        EndorsementHistory.none());
   }
 
   /** The request as if no other agency had been asked. Extending it needs all of its deadlines. */
-  private StepStanding ownReturn(ReviewStanding review, StepStanding step) {
+  private StepStatus ownReturn(ReviewStatus review, StepStatus step) {
     Map<String, String> answers = new HashMap<>(step.byAgency());
     answers.keySet().removeIf(agency -> !reader.speaksFor(agency));
     boolean extendsIt = reader.mayExtend(review, step);
-    List<Due> deadlines =
+    List<StepDeadline> deadlines =
         step.due().stream()
             .filter(due -> extendsIt || due.agency().filter(reader::speaksFor).isPresent())
             .toList();
-    boolean answered = !answers.isEmpty() && deadlines.stream().noneMatch(Due::isOpen);
+    boolean answered = !answers.isEmpty() && deadlines.stream().noneMatch(StepDeadline::isOpen);
     State state = answered ? State.MET : step.state();
-    return new StepStanding(
+    return new StepStatus(
         step.step(),
         state,
         reasons(state),
@@ -216,7 +218,7 @@ record AssessmentFilter(
         step.planned(),
         answers,
         Optional.empty(),
-        Answering.none());
+        EndorsementHistory.none());
   }
 
   private static List<Reason> reasons(State state) {

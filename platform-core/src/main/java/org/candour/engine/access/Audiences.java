@@ -3,142 +3,142 @@ package org.candour.engine.access;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.candour.journal.Happening;
+import org.candour.journal.JournalEvent;
 
 /**
  * The audience of every kind of journal entry. There is no default: a kind that is missing here
  * fails the build ({@code AudiencesTest}) and cannot be read at run time.
  */
 public final class Audiences {
-  private static final Map<Audience, List<Class<? extends Happening>>> KINDS =
+  private static final Map<Audience, List<Class<? extends JournalEvent>>> KINDS =
       Map.ofEntries(
           Map.entry(
               Audience.REVIEW,
               List.of(
-                  Happening.CaseOpened.class,
-                  Happening.GoesByVersion.class,
-                  Happening.DeclarationsMade.class,
-                  Happening.ScrutinyNoted.class,
-                  Happening.ChallengeAnswered.class)),
+                  JournalEvent.CaseOpened.class,
+                  JournalEvent.GoesByVersion.class,
+                  JournalEvent.DeclarationsMade.class,
+                  JournalEvent.ScrutinyNoted.class,
+                  JournalEvent.ChallengeAnswered.class)),
           Map.entry(
               Audience.REFERRAL,
-              List.of(Happening.ReviewOpened.class, Happening.FactsRecorded.class)),
+              List.of(JournalEvent.ReviewOpened.class, JournalEvent.FactsRecorded.class)),
           Map.entry(
               Audience.AGENCY,
               List.of(
-                  Happening.AgenciesNamed.class,
-                  Happening.AgenciesAsked.class,
-                  Happening.TakesPart.class,
-                  Happening.TakesPartNoLonger.class)),
+                  JournalEvent.AgenciesNamed.class,
+                  JournalEvent.AgenciesAsked.class,
+                  JournalEvent.TakesPart.class,
+                  JournalEvent.TakesPartNoLonger.class)),
           Map.entry(
               Audience.TASK,
               List.of(
-                  Happening.StepDone.class,
-                  Happening.NoticeSent.class,
-                  Happening.DayPlanned.class,
-                  Happening.Extended.class)),
+                  JournalEvent.StepDone.class,
+                  JournalEvent.NoticeSent.class,
+                  JournalEvent.DayPlanned.class,
+                  JournalEvent.Extended.class)),
           Map.entry(
               Audience.DELIBERATION,
               List.of(
-                  Happening.SittingPlanned.class,
-                  Happening.SittingCalledOff.class,
-                  Happening.DecisionMade.class,
-                  Happening.EndorsementGiven.class,
-                  Happening.Agreed.class,
-                  Happening.DisagreementRaised.class,
-                  Happening.DisagreementEscalated.class,
-                  Happening.DisagreementSettled.class,
-                  Happening.AttendanceCorrected.class)),
+                  JournalEvent.SittingPlanned.class,
+                  JournalEvent.SittingCalledOff.class,
+                  JournalEvent.DecisionMade.class,
+                  JournalEvent.EndorsementGiven.class,
+                  JournalEvent.Agreed.class,
+                  JournalEvent.DisagreementRaised.class,
+                  JournalEvent.DisagreementEscalated.class,
+                  JournalEvent.DisagreementSettled.class,
+                  JournalEvent.AttendanceCorrected.class)),
           Map.entry(
               Audience.ACTION,
               List.of(
-                  Happening.Recommended.class,
-                  Happening.ActionAgreed.class,
-                  Happening.ActionReported.class,
-                  Happening.ActionChanged.class,
-                  Happening.ActionAnswered.class,
-                  Happening.ActionsReminded.class)),
-          Map.entry(Audience.ATTACHMENT, List.of(Happening.FileAttached.class)),
+                  JournalEvent.Recommended.class,
+                  JournalEvent.ActionAgreed.class,
+                  JournalEvent.ActionReported.class,
+                  JournalEvent.ActionChanged.class,
+                  JournalEvent.ActionAnswered.class,
+                  JournalEvent.ActionsReminded.class)),
+          Map.entry(Audience.ATTACHMENT, List.of(JournalEvent.FileAttached.class)),
           Map.entry(
               Audience.AMENDED_ENTRY,
-              List.of(Happening.Corrected.class, Happening.RecordAnswered.class)),
+              List.of(JournalEvent.Corrected.class, JournalEvent.RecordAnswered.class)),
           Map.entry(
               Audience.CASE_STATUS,
-              List.of(Happening.CaseSetAside.class, Happening.RetentionEnded.class)),
+              List.of(JournalEvent.CaseSetAside.class, JournalEvent.RetentionEnded.class)),
           Map.entry(
               Audience.CONFLICT_MANAGERS,
-              List.of(Happening.ConflictDeclared.class, Happening.ConflictEnded.class)),
+              List.of(JournalEvent.ConflictDeclared.class, JournalEvent.ConflictEnded.class)),
           Map.entry(
               Audience.ACCESS_MANAGERS,
               List.of(
-                  Happening.AccessAsked.class,
-                  Happening.AccessGiven.class,
-                  Happening.AccessRefused.class,
-                  Happening.AnswerAgreed.class,
-                  Happening.AccessEnded.class)),
+                  JournalEvent.AccessAsked.class,
+                  JournalEvent.AccessGiven.class,
+                  JournalEvent.AccessRefused.class,
+                  JournalEvent.AnswerAgreed.class,
+                  JournalEvent.AccessEnded.class)),
           Map.entry(
               Audience.RETENTION_MANAGERS,
-              List.of(Happening.HoldPlaced.class, Happening.HoldLifted.class)),
+              List.of(JournalEvent.HoldPlaced.class, JournalEvent.HoldLifted.class)),
           Map.entry(
               Audience.MEETING,
               List.of(
-                  Happening.MeetingCalled.class,
-                  Happening.MeetingMoved.class,
-                  Happening.MeetingCalledOff.class,
-                  Happening.Arrived.class,
-                  Happening.Departed.class,
-                  Happening.ChairTaken.class,
-                  Happening.DutyDone.class)),
+                  JournalEvent.MeetingCalled.class,
+                  JournalEvent.MeetingMoved.class,
+                  JournalEvent.MeetingCalledOff.class,
+                  JournalEvent.Arrived.class,
+                  JournalEvent.Departed.class,
+                  JournalEvent.ChairTaken.class,
+                  JournalEvent.DutyDone.class)),
           Map.entry(
               Audience.AGENDA_ITEM,
               List.of(
-                  Happening.ItemListed.class,
-                  Happening.InterestDeclared.class,
-                  Happening.Invited.class,
-                  Happening.InvitationEnded.class,
-                  Happening.ItemConcluded.class)),
+                  JournalEvent.ItemListed.class,
+                  JournalEvent.InterestDeclared.class,
+                  JournalEvent.Invited.class,
+                  JournalEvent.InvitationEnded.class,
+                  JournalEvent.ItemConcluded.class)),
           Map.entry(
               Audience.MEETING_PAPERS,
               List.of(
-                  Happening.MeetingLinked.class,
-                  Happening.MeetingAnswered.class,
-                  Happening.MeetingFileAttached.class,
-                  Happening.MinutesSent.class,
-                  Happening.MinutesAnswered.class)),
+                  JournalEvent.MeetingLinked.class,
+                  JournalEvent.MeetingAnswered.class,
+                  JournalEvent.MeetingFileAttached.class,
+                  JournalEvent.MinutesSent.class,
+                  JournalEvent.MinutesAnswered.class)),
           Map.entry(
               Audience.AUDITORS,
               List.of(
-                  Happening.ValuesErased.class,
-                  Happening.PersonNamed.class,
-                  Happening.PersonInvited.class,
-                  Happening.InvitationAccepted.class,
-                  Happening.InvitationWithdrawn.class,
-                  Happening.AccountConfirmationRequested.class,
-                  Happening.AccountConfirmed.class,
-                  Happening.AccountDeclined.class,
-                  Happening.HowToReach.class,
-                  Happening.Appointed.class,
-                  Happening.AppointmentEnded.class,
-                  Happening.SampleDrawn.class,
-                  Happening.PolicySent.class,
-                  Happening.PolicyApproved.class,
-                  Happening.PolicyReturned.class,
-                  Happening.PolicyWithdrawn.class,
-                  Happening.ReadingConfirmed.class,
-                  Happening.ProgramTold.class,
-                  Happening.DatabaseRestored.class,
-                  Happening.DaysClosed.class,
-                  Happening.DaysOpened.class,
-                  Happening.DaysAnswered.class)));
+                  JournalEvent.ValuesErased.class,
+                  JournalEvent.PersonNamed.class,
+                  JournalEvent.PersonInvited.class,
+                  JournalEvent.InvitationAccepted.class,
+                  JournalEvent.InvitationWithdrawn.class,
+                  JournalEvent.AccountConfirmationRequested.class,
+                  JournalEvent.AccountConfirmed.class,
+                  JournalEvent.AccountDeclined.class,
+                  JournalEvent.HowToReach.class,
+                  JournalEvent.Appointed.class,
+                  JournalEvent.AppointmentEnded.class,
+                  JournalEvent.SampleDrawn.class,
+                  JournalEvent.PolicySent.class,
+                  JournalEvent.PolicyApproved.class,
+                  JournalEvent.PolicyReturned.class,
+                  JournalEvent.PolicyWithdrawn.class,
+                  JournalEvent.ReadingConfirmed.class,
+                  JournalEvent.ProgramTold.class,
+                  JournalEvent.DatabaseRestored.class,
+                  JournalEvent.DaysClosed.class,
+                  JournalEvent.DaysOpened.class,
+                  JournalEvent.DaysAnswered.class)));
 
-  private static final Map<Class<? extends Happening>, Audience> BY_KIND =
+  private static final Map<Class<? extends JournalEvent>, Audience> BY_KIND =
       KINDS.entrySet().stream()
           .flatMap(row -> row.getValue().stream().map(kind -> Map.entry(kind, row.getKey())))
           .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private Audiences() {}
 
-  public static Audience of(Happening event) {
+  public static Audience of(JournalEvent event) {
     return of(event.getClass());
   }
 

@@ -7,22 +7,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.ReviewRecord;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
-import org.candour.engine.progress.StepStanding.State;
-import org.candour.engine.progress.Unseen;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.ActionAgreed;
-import org.candour.journal.Happening.ActionsReminded;
-import org.candour.journal.Happening.AgenciesAsked;
-import org.candour.journal.Happening.ChallengeAnswered;
-import org.candour.journal.Happening.FileAttached;
-import org.candour.journal.Happening.Recommended;
-import org.candour.journal.Happening.ScrutinyNoted;
-import org.candour.journal.OnAction;
-import org.candour.journal.StepOf;
+import org.candour.engine.progress.HiddenStep;
+import org.candour.engine.progress.ReviewJournalIndex;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.journal.ActionEvent;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.ActionAgreed;
+import org.candour.journal.JournalEvent.ActionsReminded;
+import org.candour.journal.JournalEvent.AgenciesAsked;
+import org.candour.journal.JournalEvent.ChallengeAnswered;
+import org.candour.journal.JournalEvent.FileAttached;
+import org.candour.journal.JournalEvent.Recommended;
+import org.candour.journal.JournalEvent.ScrutinyNoted;
+import org.candour.journal.ReviewStepKey;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 import org.candour.rule.Reason;
@@ -34,32 +34,32 @@ import org.candour.rule.Reason;
  */
 record BlindSteps(CaseReader reader, Assessment whole) {
   /** Whether a review has a pair of blind steps that is still incomplete. */
-  static boolean pendingIn(ReviewStanding review) {
+  static boolean pendingIn(ReviewStatus review) {
     return review.steps().stream().anyMatch(step -> awaited(review, step).findAny().isPresent());
   }
 
-  private static Stream<StepStanding> awaited(ReviewStanding review, StepStanding step) {
+  private static Stream<StepStatus> awaited(ReviewStatus review, StepStatus step) {
     return review.type().blind().getOrDefault(step.step().id(), Set.of()).stream()
         .flatMap(other -> review.step(other).stream())
         .filter(other -> !revealed(step, other));
   }
 
   /** Whether both have been taken, or one of them never will be. */
-  private static boolean revealed(StepStanding one, StepStanding other) {
-    return (one.state() == State.MET && other.state() == State.MET)
-        || one.state() == State.NOT_ASKED
+  private static boolean revealed(StepStatus step, StepStatus other) {
+    return (step.state() == State.MET && other.state() == State.MET)
+        || step.state() == State.NOT_ASKED
         || other.state() == State.NOT_ASKED;
   }
 
   /** The steps that are hidden from the reader, whether or not they have been taken. */
-  List<Unseen> hidden() {
+  List<HiddenStep> hidden() {
     return whole.reviews().stream()
         .filter(review -> !review.type().blind().isEmpty() && !reader.inBusinessUnit())
         .flatMap(this::hidden)
         .toList();
   }
 
-  private Stream<Unseen> hidden(ReviewStanding review) {
+  private Stream<HiddenStep> hidden(ReviewStatus review) {
     return review.steps().stream()
         .filter(step -> reader.holds(step.step().owner(), review))
         .flatMap(
@@ -69,21 +69,21 @@ record BlindSteps(CaseReader reader, Assessment whole) {
                     .map(other -> hidden(review, step.step(), other.step())));
   }
 
-  private static Unseen hidden(ReviewStanding review, Step step, Step other) {
+  private static HiddenStep hidden(ReviewStatus review, Step step, Step other) {
     String says =
         "“"
             + other.name()
             + "” is not shown to you until it and “"
             + step.name()
             + "” have both been recorded.";
-    return new Unseen(review.review(), other, Reason.of(step.rule(), says));
+    return new HiddenStep(review.review(), other, Reason.of(step.rule(), says));
   }
 
   /** The journal without the hidden steps and everything that follows from them. */
-  List<Entry> without(List<Unseen> hidden, List<Entry> journal) {
+  List<JournalEntry> without(List<HiddenStep> hidden, List<JournalEntry> journal) {
     Derived derived = new Derived(withLaterSteps(hidden));
-    List<Entry> visible = new ArrayList<>();
-    for (Entry entry : journal) {
+    List<JournalEntry> visible = new ArrayList<>();
+    for (JournalEntry entry : journal) {
       if (derived.includes(entry.what())
           || (derived.mayBeQuotedBy(entry.what()) && !reader.wrote(entry))) {
         derived.add(entry);
@@ -95,42 +95,43 @@ record BlindSteps(CaseReader reader, Assessment whole) {
   }
 
   /** Which later step was taken reveals the outcome of the hidden one. */
-  private Set<StepOf> withLaterSteps(List<Unseen> hidden) {
-    Set<StepOf> steps = new HashSet<>();
-    for (Unseen unseen : hidden) {
-      ReviewStanding review = whole.review(unseen.review()).orElseThrow();
-      steps.add(new StepOf(unseen.review(), unseen.step().id()));
+  private Set<ReviewStepKey> withLaterSteps(List<HiddenStep> hidden) {
+    Set<ReviewStepKey> steps = new HashSet<>();
+    for (HiddenStep unseen : hidden) {
+      ReviewStatus review = whole.review(unseen.review()).orElseThrow();
+      steps.add(new ReviewStepKey(unseen.review(), unseen.step().id()));
       review.type().steps().stream()
           .filter(step -> review.type().precedes(unseen.step().id(), step.id()))
           .filter(
               step -> step.owner() instanceof Owner.ByAgency || !reader.holds(step.owner(), review))
-          .forEach(step -> steps.add(new StepOf(unseen.review(), step.id())));
+          .forEach(step -> steps.add(new ReviewStepKey(unseen.review(), step.id())));
     }
     return steps;
   }
 
   /** What has been found to derive from the hidden steps, while the journal is read in order. */
   private static final class Derived {
-    private final Set<StepOf> steps;
+    private final Set<ReviewStepKey> steps;
     private final Set<Long> places = new HashSet<>();
     private final Set<String> recommendations = new HashSet<>();
     private final Set<String> actions = new HashSet<>();
 
-    Derived(Set<StepOf> steps) {
+    Derived(Set<ReviewStepKey> steps) {
       this.steps = steps;
     }
 
-    void add(Entry entry) {
+    void add(JournalEntry entry) {
       places.add(entry.place());
       if (entry.what() instanceof Recommended recommended) {
         recommendations.add(recommended.recommendation());
       } else if (entry.what() instanceof ActionAgreed agreed) {
         actions.add(agreed.action());
-        steps.add(new StepOf(agreed.review(), agreed.action())); // its files are attached here
+        steps.add(
+            new ReviewStepKey(agreed.review(), agreed.action())); // its files are attached here
       }
     }
 
-    boolean includes(Happening event) {
+    boolean includes(JournalEvent event) {
       if (event instanceof Recommended recommended) {
         return isHidden(recommended.review(), recommended.step());
       }
@@ -138,7 +139,7 @@ record BlindSteps(CaseReader reader, Assessment whole) {
         return isHidden(agreed.review(), agreed.step())
             || agreed.recommendation().filter(recommendations::contains).isPresent();
       }
-      if (event instanceof OnAction update) {
+      if (event instanceof ActionEvent update) {
         return actions.contains(update.action());
       }
       if (event instanceof ActionsReminded reminder) {
@@ -150,13 +151,14 @@ record BlindSteps(CaseReader reader, Assessment whole) {
       if (event instanceof ChallengeAnswered answer) {
         return places.contains(answer.place());
       }
-      Optional<StepOf> step = event instanceof FileAttached file ? file.of() : StepOf.in(event);
+      Optional<ReviewStepKey> step =
+          event instanceof FileAttached file ? file.of() : ReviewStepKey.from(event);
       return step.filter(steps::contains).isPresent()
-          || ReviewRecord.aboutEntry(event).filter(places::contains).isPresent();
+          || ReviewJournalIndex.targetEntry(event).filter(places::contains).isPresent();
     }
 
     /** Once the other side has acted, text that names no step of its own may repeat its view. */
-    boolean mayBeQuotedBy(Happening event) {
+    boolean mayBeQuotedBy(JournalEvent event) {
       boolean unattributed =
           event instanceof ScrutinyNoted
               || (event instanceof Recommended recommended && recommended.step().isEmpty())
@@ -166,7 +168,7 @@ record BlindSteps(CaseReader reader, Assessment whole) {
     }
 
     private boolean isHidden(String review, Optional<String> step) {
-      return step.filter(id -> steps.contains(new StepOf(review, id))).isPresent();
+      return step.filter(id -> steps.contains(new ReviewStepKey(review, id))).isPresent();
     }
   }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.candour.engine.progress.ReviewRecord;
-import org.candour.journal.Entry;
+import org.candour.engine.progress.ReviewJournalIndex;
+import org.candour.journal.JournalEntry;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -22,14 +22,14 @@ public record BodyVisibility(PersonId person, boolean member) {
    *
    * @param inScope selects the meeting or task, and the agenda items that the reader may see
    */
-  public List<Entry> history(List<Entry> journal, Predicate<Entry> inScope) {
-    List<Entry> visible = new ArrayList<>();
+  public List<JournalEntry> history(List<JournalEntry> journal, Predicate<JournalEntry> inScope) {
+    List<JournalEntry> visible = new ArrayList<>();
     Set<Long> places = new HashSet<>();
-    for (Entry entry : journal) {
+    for (JournalEntry entry : journal) {
       Audience audience = Audiences.of(entry.what());
       boolean listed =
           audience == Audience.AMENDED_ENTRY
-              ? ReviewRecord.aboutEntry(entry.what()).filter(places::contains).isPresent()
+              ? ReviewJournalIndex.targetEntry(entry.what()).filter(places::contains).isPresent()
               : (audience == Audience.MEETING || audience == Audience.AGENDA_ITEM)
                   && inScope.test(entry);
       if (listed) {
@@ -40,8 +40,8 @@ public record BodyVisibility(PersonId person, boolean member) {
     return visible;
   }
 
-  private Entry disclosed(Entry entry) {
+  private JournalEntry disclosed(JournalEntry entry) {
     boolean whole = member || entry.stamp().by().person().equals(person);
-    return whole ? entry : entry.saying(entry.what().answering(Map.of()));
+    return whole ? entry : entry.withEvent(entry.what().withAnswers(Map.of()));
   }
 }

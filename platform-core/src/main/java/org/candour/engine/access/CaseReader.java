@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.engine.involved.AccessManager;
-import org.candour.engine.involved.Concerned;
+import org.candour.engine.involved.AccessManagementRights;
+import org.candour.engine.involved.CaseParticipants;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
 import org.candour.engine.ruling.Authority;
-import org.candour.journal.Entry;
-import org.candour.journal.StepOf;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.ReviewStepKey;
 import org.candour.pathway.Owner;
 import org.candour.pathway.ReviewType;
 import org.candour.pathway.Step;
@@ -34,7 +34,7 @@ final class CaseReader {
     this.now = now;
     this.person = person;
     this.authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
-    this.audits = authority.office(person).isPresent();
+    this.audits = authority.partnershipWidePost(person).isPresent();
     this.reviews = audits ? Set.of() : new AccessRules(caseFile, now).reviewsReadBy(person);
   }
 
@@ -43,7 +43,7 @@ final class CaseReader {
   }
 
   boolean inBusinessUnit() {
-    return authority.runs(person);
+    return authority.isBusinessUnit(person);
   }
 
   /** Whether they belong to the business unit or are the scrutineer. */
@@ -62,18 +62,20 @@ final class CaseReader {
   }
 
   boolean managesAccess() {
-    return manager().filter(AccessManager::answers).isPresent();
+    return manager().filter(AccessManagementRights::decidesRequests).isPresent();
   }
 
-  private Optional<AccessManager> manager() {
-    return authority.framework().map(today -> new AccessManager(today, authority, now, person));
+  private Optional<AccessManagementRights> manager() {
+    return authority
+        .framework()
+        .map(today -> new AccessManagementRights(today, authority, now, person));
   }
 
   boolean speaksFor(String agency) {
-    return authority.speaksFor(person, agency);
+    return authority.represents(person, agency);
   }
 
-  boolean wrote(Entry entry) {
+  boolean wrote(JournalEntry entry) {
     return entry.stamp().by().person().equals(person);
   }
 
@@ -82,11 +84,11 @@ final class CaseReader {
   }
 
   /** Whether the step has come to them: they owe it, have answered it or may extend it. */
-  boolean hasTask(ReviewStanding review, StepStanding step) {
+  boolean hasTask(ReviewStatus review, StepStatus step) {
     if (step.byAgency().keySet().stream().anyMatch(this::speaksFor)) {
       return true;
     }
-    if (!Concerned.live(step)) {
+    if (!CaseParticipants.isActive(step)) {
       return false;
     }
     Owner owner = step.step().owner();
@@ -97,26 +99,25 @@ final class CaseReader {
     return owes || mayExtend(review, step);
   }
 
-  boolean hasTask(StepOf task) {
+  boolean hasTask(ReviewStepKey task) {
     return now.review(task.review())
         .flatMap(review -> review.step(task.step()).filter(step -> hasTask(review, step)))
         .isPresent();
   }
 
-  boolean mayExtend(ReviewStanding review, StepStanding step) {
+  boolean mayExtend(ReviewStatus review, StepStatus step) {
     return step.step().limits().stream()
         .flatMap(limit -> limit.extension().stream())
-        .flatMap(TimeLimit.Extension::inTurn)
+        .flatMap(TimeLimit.Extension::chain)
         .flatMap(extension -> extension.by().stream())
         .anyMatch(owner -> holds(owner, review));
   }
 
   /** Their duties in a review that can be done or have been, other than an agency's returns. */
-  Stream<StepStanding> duties(ReviewStanding review) {
+  Stream<StepStatus> duties(ReviewStatus review) {
     return review.steps().stream()
         .filter(
-            step ->
-                step.state() == StepStanding.State.OPEN || step.state() == StepStanding.State.MET)
+            step -> step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET)
         .filter(step -> !(step.step().owner() instanceof Owner.ByAgency))
         .filter(step -> holds(step.step().owner(), review));
   }
@@ -136,29 +137,29 @@ final class CaseReader {
    * The decisions whose outcome they know: the latest before each notice that was sent to them, and
    * before each duty of theirs.
    */
-  Set<String> knownOutcomes(ReviewStanding review) {
-    Stream<StepStanding> notices =
+  Set<String> knownOutcomes(ReviewStatus review) {
+    Stream<StepStatus> notices =
         review.steps().stream()
-            .filter(step -> step.state() == StepStanding.State.MET)
+            .filter(step -> step.state() == StepStatus.State.MET)
             .filter(step -> wasNotified(review, step.step()));
     return Stream.concat(notices, duties(review))
         .flatMap(step -> decisionsBefore(review, step).stream())
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private boolean wasNotified(ReviewStanding review, Step step) {
+  private boolean wasNotified(ReviewStatus review, Step step) {
     return step instanceof Step.Obligation notice
         && notice.tells().stream()
-            .anyMatch(told -> new WhoIsTold(caseFile, now, review).includes(told, person));
+            .anyMatch(told -> new RecipientResolver(caseFile, now, review).includes(told, person));
   }
 
   /** Earlier decisions, such as a panel's recommendation to the chair, are deliberations. */
-  private static List<String> decisionsBefore(ReviewStanding review, StepStanding step) {
+  private static List<String> decisionsBefore(ReviewStatus review, StepStatus step) {
     ReviewType type = review.type();
     List<String> made =
         review.steps().stream()
             .filter(other -> other.step() instanceof Step.Decision)
-            .filter(other -> other.state() == StepStanding.State.MET)
+            .filter(other -> other.state() == StepStatus.State.MET)
             .map(other -> other.step().id())
             .filter(id -> type.precedes(id, step.step().id()))
             .toList();
@@ -167,7 +168,7 @@ final class CaseReader {
         .toList();
   }
 
-  boolean holds(Owner owner, ReviewStanding review) {
+  boolean holds(Owner owner, ReviewStatus review) {
     return caseFile
         .frameworks()
         .version(review.version())

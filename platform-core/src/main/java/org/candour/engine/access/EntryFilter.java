@@ -9,25 +9,25 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.criteria.Value;
-import org.candour.engine.actions.ActionStanding;
+import org.candour.engine.actions.ActionStatus;
 import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.ReviewRecord;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.ActionAgreed;
-import org.candour.journal.Happening.ActionsReminded;
-import org.candour.journal.Happening.AgenciesAsked;
-import org.candour.journal.Happening.AgenciesNamed;
-import org.candour.journal.Happening.FactsRecorded;
-import org.candour.journal.Happening.FileAttached;
-import org.candour.journal.Happening.Recommended;
-import org.candour.journal.Happening.RecordAnswered;
-import org.candour.journal.Happening.ReviewOpened;
-import org.candour.journal.Happening.StepDone;
-import org.candour.journal.Happening.TakesPart;
-import org.candour.journal.Happening.TakesPartNoLonger;
-import org.candour.journal.OnAction;
-import org.candour.journal.StepOf;
+import org.candour.engine.progress.ReviewJournalIndex;
+import org.candour.journal.ActionEvent;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.ActionAgreed;
+import org.candour.journal.JournalEvent.ActionsReminded;
+import org.candour.journal.JournalEvent.AgenciesAsked;
+import org.candour.journal.JournalEvent.AgenciesNamed;
+import org.candour.journal.JournalEvent.FactsRecorded;
+import org.candour.journal.JournalEvent.FileAttached;
+import org.candour.journal.JournalEvent.Recommended;
+import org.candour.journal.JournalEvent.RecordAnswered;
+import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.journal.JournalEvent.StepDone;
+import org.candour.journal.JournalEvent.TakesPart;
+import org.candour.journal.JournalEvent.TakesPartNoLonger;
+import org.candour.journal.ReviewStepKey;
 import org.candour.journal.Verdict;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
@@ -37,8 +37,8 @@ import org.candour.pathway.ReviewType;
 final class EntryFilter {
   private final CaseReader reader;
   private final Assessment now;
-  private final Set<StepOf> shared;
-  private final List<Entry> visible = new ArrayList<>();
+  private final Set<ReviewStepKey> shared;
+  private final List<JournalEntry> visible = new ArrayList<>();
   private final Map<Long, Disclosure> disclosed = new HashMap<>();
 
   private enum Disclosure {
@@ -57,12 +57,13 @@ final class EntryFilter {
    *
    * @param shared the steps, or referrals, that the framework explicitly shares with this reader
    */
-  EntryFilter(CaseReader reader, Assessment now, Set<StepOf> shared, List<Entry> journal) {
+  EntryFilter(
+      CaseReader reader, Assessment now, Set<ReviewStepKey> shared, List<JournalEntry> journal) {
     this.reader = reader;
     this.now = now;
     this.shared = shared;
     for (int index = 0; index < journal.size(); index++) {
-      Entry entry = journal.get(index);
+      JournalEntry entry = journal.get(index);
       Disclosure disclosure = reader.wrote(entry) ? Disclosure.WHOLE : disclosure(journal, index);
       disclosed.put(entry.place(), disclosure);
       if (disclosure != Disclosure.HIDDEN) {
@@ -71,7 +72,7 @@ final class EntryFilter {
     }
   }
 
-  List<Entry> visible() {
+  List<JournalEntry> visible() {
     return visible;
   }
 
@@ -91,8 +92,8 @@ final class EntryFilter {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private Disclosure disclosure(List<Entry> journal, int index) {
-    Happening event = journal.get(index).what();
+  private Disclosure disclosure(List<JournalEntry> journal, int index) {
+    JournalEvent event = journal.get(index).what();
     boolean reads = reader.reads(reviewOf(event));
     return switch (Audiences.of(event)) {
       case REVIEW -> Disclosure.wholeIf(reads);
@@ -115,7 +116,7 @@ final class EntryFilter {
     };
   }
 
-  private static Disclosure reasonFor(boolean manages, boolean reads, Happening event) {
+  private static Disclosure reasonFor(boolean manages, boolean reads, JournalEvent event) {
     if (manages) {
       return Disclosure.WHOLE;
     }
@@ -126,19 +127,19 @@ final class EntryFilter {
   }
 
   /** The review that an entry belongs to, or {@link ReviewType#OF_CASE}. */
-  private static String reviewOf(Happening event) {
+  private static String reviewOf(JournalEvent event) {
     if (event instanceof ReviewOpened opened) {
       return opened.review();
     }
     Optional<String> review =
-        event instanceof FileAttached file ? file.review() : ReviewRecord.reviewOf(event);
+        event instanceof FileAttached file ? file.review() : ReviewJournalIndex.reviewOf(event);
     return review.orElse(ReviewType.OF_CASE);
   }
 
   /** A referral form is stored as its facts followed by the opening of the review. */
-  private static Optional<String> referralOf(List<Entry> journal, int index) {
-    Entry entry = journal.get(index);
-    Entry opening =
+  private static Optional<String> referralOf(List<JournalEntry> journal, int index) {
+    JournalEntry entry = journal.get(index);
+    JournalEntry opening =
         entry.what() instanceof FactsRecorded && index + 1 < journal.size()
             ? journal.get(index + 1)
             : entry;
@@ -148,24 +149,24 @@ final class EntryFilter {
   }
 
   private boolean seesReferral(String review) {
-    return reader.referred(review) || shared.contains(new StepOf(review, Paper.REFERRAL));
+    return reader.referred(review) || shared.contains(new ReviewStepKey(review, Paper.REFERRAL));
   }
 
-  private boolean isShared(Happening event) {
-    return Drawn.stepOf(event)
-        .filter(step -> shared.contains(new StepOf(reviewOf(event), step)))
+  private boolean isShared(JournalEvent event) {
+    return PaperSource.stepOf(event)
+        .filter(step -> shared.contains(new ReviewStepKey(reviewOf(event), step)))
         .isPresent();
   }
 
-  private boolean isOwnTask(Happening event) {
+  private boolean isOwnTask(JournalEvent event) {
     if (event instanceof StepDone done && done.agency().isPresent()) {
       return reader.speaksFor(done.agency().get());
     }
-    return StepOf.in(event).filter(this::isOwnStep).isPresent();
+    return ReviewStepKey.from(event).filter(this::isOwnStep).isPresent();
   }
 
   /** What is recorded about a request as a whole may concern any of the agencies asked. */
-  private boolean isOwnStep(StepOf task) {
+  private boolean isOwnStep(ReviewStepKey task) {
     return now.review(task.review())
         .flatMap(
             review ->
@@ -178,8 +179,8 @@ final class EntryFilter {
   }
 
   /** They are asked to confirm the record of a decision that they attended. */
-  private boolean wasPresent(Happening event) {
-    return event.restsOn().stream()
+  private boolean wasPresent(JournalEvent event) {
+    return event.basedOnSitting().stream()
         .flatMap(sitting -> sitting.present().stream())
         .anyMatch(attendee -> attendee.person().equals(reader.person()));
   }
@@ -188,7 +189,7 @@ final class EntryFilter {
     if (file.of().isEmpty()) {
       return false;
     }
-    StepOf target = file.of().get();
+    ReviewStepKey target = file.of().get();
     if (target.step().equals(Paper.REFERRAL)) {
       return seesReferral(target.review());
     }
@@ -199,7 +200,7 @@ final class EntryFilter {
         || file.agency().map(reader::speaksFor).orElseGet(() -> isOwnStep(target));
   }
 
-  private Disclosure action(Happening event) {
+  private Disclosure action(JournalEvent event) {
     if (event instanceof ActionsReminded reminder) {
       return ownPart(reminder.actions(), this::seesAction);
     }
@@ -207,7 +208,7 @@ final class EntryFilter {
       return Disclosure.wholeIf(seesActionPlan(recommended.review()));
     }
     boolean seesPlan = event instanceof ActionAgreed agreed && seesActionPlan(agreed.review());
-    return Disclosure.wholeIf(seesPlan || seesAction(((OnAction) event).action()));
+    return Disclosure.wholeIf(seesPlan || seesAction(((ActionEvent) event).action()));
   }
 
   private boolean seesActionPlan(String review) {
@@ -215,15 +216,14 @@ final class EntryFilter {
   }
 
   private boolean seesAction(String action) {
-    String review =
-        now.plan().action(action).map(ActionStanding::review).orElse(ReviewType.OF_CASE);
+    String review = now.plan().action(action).map(ActionStatus::review).orElse(ReviewType.OF_CASE);
     return seesActionPlan(review) || reader.ownsAction(action);
   }
 
   /** A dispute about the record of a meeting is a deliberation, whoever else sees that record. */
-  private Disclosure amendment(Happening event) {
+  private Disclosure amendment(JournalEvent event) {
     Disclosure amended =
-        ReviewRecord.aboutEntry(event).map(disclosed::get).orElse(Disclosure.HIDDEN);
+        ReviewJournalIndex.targetEntry(event).map(disclosed::get).orElse(Disclosure.HIDDEN);
     boolean restricted = event instanceof RecordAnswered && !reader.reads(ReviewType.OF_CASE);
     return restricted && amended == Disclosure.WHOLE ? Disclosure.REDACTED : amended;
   }
@@ -235,7 +235,7 @@ final class EntryFilter {
     return named.stream().allMatch(isOwn) ? Disclosure.WHOLE : Disclosure.REDACTED;
   }
 
-  private static Set<String> agenciesIn(Happening event) {
+  private static Set<String> agenciesIn(JournalEvent event) {
     if (event instanceof AgenciesNamed named) {
       return named.agencies();
     }
@@ -246,12 +246,13 @@ final class EntryFilter {
         event instanceof TakesPart part ? part.agency() : ((TakesPartNoLonger) event).agency());
   }
 
-  private Entry redacted(Entry entry) {
+  private JournalEntry redacted(JournalEntry entry) {
     Verdict bare = new Verdict(entry.effective(), List.of(), Map.of());
-    return new Entry(entry.subject(), entry.place(), entry.stamp(), redacted(entry.what()), bare);
+    return new JournalEntry(
+        entry.subject(), entry.place(), entry.stamp(), redacted(entry.what()), bare);
   }
 
-  private Happening redacted(Happening event) {
+  private JournalEvent redacted(JournalEvent event) {
     if (event instanceof AgenciesNamed named) {
       return new AgenciesNamed(named.review(), only(named.agencies(), reader::speaksFor));
     }
@@ -270,7 +271,7 @@ final class EntryFilter {
     if (event instanceof ActionsReminded reminder) {
       return new ActionsReminded(only(reminder.actions(), this::seesAction));
     }
-    return event.answering(Map.of());
+    return event.withAnswers(Map.of());
   }
 
   private static Set<String> only(Set<String> named, Predicate<String> isOwn) {

@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import org.candour.tenancy.PersonId;
 
 /**
- * Whom a case concerns, by codes that also say which parties a person is of ({@link Standing}).
- * Lists of cases are kept by them, so that a case is in somebody's list exactly when it opens for
- * them.
+ * Whom a case concerns, by codes that also say which parties a person is of ({@link
+ * AccessProfile}). Lists of cases are kept by them, so that a case is in somebody's list exactly
+ * when it opens for them.
  *
  * @param readers the full readers of each review, whose lists show all of its deadlines. A review
  *     has none while a pair of blind steps is incomplete, because a deadline can reveal an outcome
@@ -35,7 +35,7 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
    * @param until the last day it applies; empty if open-ended
    */
   public record Party(String code, String why, Optional<LocalDate> until) {
-    boolean on(LocalDate day) {
+    boolean appliesOn(LocalDate day) {
       return until.map(last -> !day.isAfter(last)).orElse(true);
     }
   }
@@ -47,8 +47,8 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
         .filter(
             code ->
                 code.equals(contact(agency))
-                    || code.equals(asked(agency))
-                    || code.startsWith(asked(agency) + "/"))
+                    || code.equals(fallback(agency))
+                    || code.startsWith(fallback(agency) + "/"))
         .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -70,7 +70,7 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
    * The code for a person who represents an agency in a case, valid while they remain at the
    * agency.
    */
-  static String answers(String agency, PersonId person) {
+  static String representative(String agency, PersonId person) {
     return "answers:" + agency + "/" + person.value();
   }
 
@@ -83,7 +83,7 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
    * The code for the stand-ins of an agency without a contact post, when no body decides the
    * review.
    */
-  static String asked(String agency) {
+  static String fallback(String agency) {
     return "asked:" + agency;
   }
 
@@ -91,8 +91,8 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
    * The code for the stand-ins when this body decides the review: its members from that agency, if
    * there are any.
    */
-  static String asked(String agency, String body, int version) {
-    return asked(agency) + "/" + body + "@" + version;
+  static String fallback(String agency, String body, int version) {
+    return fallback(agency) + "/" + body + "@" + version;
   }
 
   static String person(PersonId person) {

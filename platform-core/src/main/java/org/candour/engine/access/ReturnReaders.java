@@ -3,7 +3,7 @@ package org.candour.engine.access;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.framework.Framework;
-import org.candour.pathway.Ladder;
+import org.candour.pathway.EscalationPath;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Paper;
 import org.candour.pathway.ReviewType;
@@ -22,7 +22,7 @@ public final class ReturnReaders {
             .map(Paper.Access::who)
             .toList();
     Stream<Owner> scrutineers =
-        framework.scrutinising().stream()
+        framework.scrutinyPosts().stream()
             .sorted()
             .map(post -> new Owner.HolderOf(post, framework.register().postName(post)));
     Stream<String> others =
@@ -46,7 +46,7 @@ public final class ReturnReaders {
                         ? decision.ladder().stream()
                         : Stream.empty())
             .flatMap(id -> Stream.ofNullable(framework.ladders().get(id)))
-            .flatMap(Ladder::owners);
+            .flatMap(EscalationPath::owners);
     return Stream.concat(owners, escalation);
   }
 }

@@ -3,9 +3,9 @@ package org.candour.engine.access;
 import java.util.List;
 import java.util.Set;
 import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.Unseen;
-import org.candour.journal.Entry;
-import org.candour.pathway.Access;
+import org.candour.engine.progress.HiddenStep;
+import org.candour.journal.JournalEntry;
+import org.candour.pathway.CaseAccessRules;
 import org.candour.rule.Reason;
 
 /**
@@ -24,12 +24,12 @@ import org.candour.rule.Reason;
  */
 public record VisibleCase(
     Assessment assessment,
-    List<Entry> journal,
-    List<Unseen> unseen,
+    List<JournalEntry> journal,
+    List<HiddenStep> unseen,
     List<Reason> withheld,
     Set<Long> partly,
-    List<PaperStanding> papers,
-    List<Access.Declaration> toDeclare,
+    List<PaperStatus> papers,
+    List<CaseAccessRules.Declaration> toDeclare,
     Set<String> limited) {
   public VisibleCase {
     journal = List.copyOf(journal);
@@ -41,7 +41,7 @@ public record VisibleCase(
     limited = Set.copyOf(limited);
   }
 
-  static VisibleCase awaiting(List<Access.Declaration> toDeclare, Assessment whole) {
+  static VisibleCase awaiting(List<CaseAccessRules.Declaration> toDeclare, Assessment whole) {
     return new VisibleCase(
         whole.withheld(),
         List.of(),

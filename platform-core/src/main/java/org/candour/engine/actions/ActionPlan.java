@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.criteria.Value;
-import org.candour.engine.actions.ActionStanding.Said;
-import org.candour.engine.actions.ActionStanding.State;
+import org.candour.engine.actions.ActionStatus.State;
+import org.candour.engine.actions.ActionStatus.Update;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.ActionAgreed;
-import org.candour.journal.Happening.ActionAnswered;
-import org.candour.journal.Happening.ActionChanged;
-import org.candour.journal.Happening.ActionReported;
-import org.candour.journal.Happening.Recommended;
-import org.candour.journal.OnAction;
+import org.candour.journal.ActionEvent;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.ActionAgreed;
+import org.candour.journal.JournalEvent.ActionAnswered;
+import org.candour.journal.JournalEvent.ActionChanged;
+import org.candour.journal.JournalEvent.ActionReported;
+import org.candour.journal.JournalEvent.Recommended;
 
 /** The recommendations of a case's reviews, and the current status of every agreed action. */
-public record ActionPlan(List<Recommendation> recommendations, List<ActionStanding> actions) {
+public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus> actions) {
   private static final ActionPlan NONE = new ActionPlan(List.of(), List.of());
 
   public ActionPlan {
@@ -41,76 +41,81 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStandi
   /** Builds the plan from a case's entries, which must be in order. */
   public static ActionPlan of(List<KnownEntry> journal) {
     Map<String, Recommendation> recommendations = new LinkedHashMap<>();
-    Map<String, ActionStanding> actions = new LinkedHashMap<>();
+    Map<String, ActionStatus> actions = new LinkedHashMap<>();
     for (KnownEntry known : journal) {
-      Happening what = known.what();
-      if (!(what instanceof OnAction || what instanceof Recommended) || !known.stands()) {
+      JournalEvent event = known.what();
+      if (!(event instanceof ActionEvent || event instanceof Recommended) || !known.isActive()) {
         continue;
       }
-      if (what instanceof Recommended it) {
+      if (event instanceof Recommended recommended) {
         recommendations.put(
-            it.recommendation(),
+            recommended.recommendation(),
             new Recommendation(
-                it.recommendation(),
+                recommended.recommendation(),
                 known.place(),
-                it.review(),
-                it.step(),
-                it.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown())));
-      } else if (what instanceof ActionAgreed it) {
-        actions.put(it.action(), ActionStanding.of(known.place(), known.happened(), it));
+                recommended.review(),
+                recommended.step(),
+                recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown())));
+      } else if (event instanceof ActionAgreed actionAgreed) {
+        actions.put(
+            actionAgreed.action(), ActionStatus.of(known.place(), known.happened(), actionAgreed));
       } else {
         actions.computeIfPresent(
-            ((OnAction) what).action(), (id, before) -> after(before, known, what));
+            ((ActionEvent) event).action(), (id, before) -> after(before, known, event));
       }
     }
     // Actions survive the withdrawal of their recommendation.
-    actions.replaceAll((id, its) -> its.answeringOneOf(recommendations.keySet()));
+    actions.replaceAll((id, action) -> action.unlinkedUnlessIn(recommendations.keySet()));
     return recommendations.isEmpty() && actions.isEmpty()
         ? NONE
         : new ActionPlan(List.copyOf(recommendations.values()), List.copyOf(actions.values()));
   }
 
-  private static ActionStanding after(ActionStanding before, KnownEntry known, Happening what) {
-    if (what instanceof ActionChanged it) {
-      return before.changed(it);
+  private static ActionStatus after(ActionStatus before, KnownEntry known, JournalEvent event) {
+    if (event instanceof ActionChanged actionChanged) {
+      return before.changed(actionChanged);
     }
-    return before.coming(
-        new Said(
+    return before.withUpdate(
+        new Update(
             known.place(),
             known.happened(),
             known.entry().stamp().by().person(),
-            what instanceof ActionReported it
-                ? ActionStanding.state(it.progress())
-                : answered(before.state(), (ActionAnswered) what),
-            Optional.ofNullable(what.answers().get(ActionReported.TEXT))));
+            event instanceof ActionReported actionReported
+                ? ActionStatus.state(actionReported.progress())
+                : answered(before.state(), (ActionAnswered) event),
+            Optional.ofNullable(event.answers().get(ActionReported.TEXT))));
   }
 
-  private static State answered(State before, ActionAnswered it) {
-    if (!it.accepted()) {
+  private static State answered(State before, ActionAnswered actionAnswered) {
+    if (!actionAnswered.accepted()) {
       return State.UNDER_WAY;
     }
     return before == State.CANNOT ? State.GIVEN_UP : State.ACCEPTED;
   }
 
-  public Optional<ActionStanding> action(String id) {
-    return actions.stream().filter(one -> one.action().equals(id)).findFirst();
+  public Optional<ActionStatus> action(String id) {
+    return actions.stream().filter(action -> action.action().equals(id)).findFirst();
   }
 
   /** Finds an action only if it came from this review, which is how its attachments are stored. */
-  public Optional<ActionStanding> action(String id, String review) {
-    return action(id).filter(its -> its.review().equals(review));
+  public Optional<ActionStatus> action(String id, String review) {
+    return action(id).filter(action -> action.review().equals(review));
   }
 
   public Optional<Recommendation> recommendation(String id) {
-    return recommendations.stream().filter(one -> one.recommendation().equals(id)).findFirst();
+    return recommendations.stream()
+        .filter(recommendation -> recommendation.recommendation().equals(id))
+        .findFirst();
   }
 
   /**
    * Returns the actions that respond to a recommendation or, if it is empty, those that respond to
    * none.
    */
-  public List<ActionStanding> answering(Optional<String> recommendation) {
-    return actions.stream().filter(one -> one.recommendation().equals(recommendation)).toList();
+  public List<ActionStatus> actionsFor(Optional<String> recommendation) {
+    return actions.stream()
+        .filter(action -> action.recommendation().equals(recommendation))
+        .toList();
   }
 
   public boolean isEmpty() {

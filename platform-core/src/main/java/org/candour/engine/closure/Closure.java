@@ -3,8 +3,8 @@ package org.candour.engine.closure;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.DaysClosed;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.DaysClosed;
 import org.candour.time.WorkingCalendar;
 
 /**
@@ -13,7 +13,7 @@ import org.candour.time.WorkingCalendar;
  * @param entry the entry that created it
  * @param asked the entry awaiting a second person's approval, if any
  */
-public record Closure(Entry entry, State state, Optional<Entry> asked) {
+public record Closure(JournalEntry entry, State state, Optional<JournalEntry> asked) {
   /** The status of a closure. */
   public enum State {
     /** The closure is awaiting a second person's approval. */
@@ -55,14 +55,16 @@ public record Closure(Entry entry, State state, Optional<Entry> asked) {
   public static List<LocalDate> weekdays(LocalDate from, LocalDate until) {
     return from.isAfter(until)
         ? List.of()
-        : from.datesUntil(until.plusDays(1)).filter(day -> !WorkingCalendar.weekend(day)).toList();
+        : from.datesUntil(until.plusDays(1))
+            .filter(day -> !WorkingCalendar.isWeekend(day))
+            .toList();
   }
 
-  boolean holds(LocalDate day) {
+  boolean includes(LocalDate day) {
     return !day.isBefore(from()) && !day.isAfter(until());
   }
 
-  Closure in(State other, Optional<Entry> waiting) {
+  Closure withState(State other, Optional<JournalEntry> waiting) {
     return new Closure(entry, other, waiting);
   }
 }

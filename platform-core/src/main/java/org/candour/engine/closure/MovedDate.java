@@ -3,7 +3,7 @@ package org.candour.engine.closure;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
-import org.candour.engine.progress.Due;
+import org.candour.engine.progress.StepDeadline;
 
 /**
  * A case deadline that a different calendar would move.
@@ -11,7 +11,7 @@ import org.candour.engine.progress.Due;
  * @param before the current deadline; empty if there is none
  * @param after the deadline under the other calendar; empty if there would be none
  */
-public record MovedDate(Optional<Due> before, Optional<Due> after) {
+public record MovedDate(Optional<StepDeadline> before, Optional<StepDeadline> after) {
   /** The effect on the deadline's owner, most important first. */
   public enum Change {
     NO_LONGER_OVERDUE,
@@ -25,13 +25,13 @@ public record MovedDate(Optional<Due> before, Optional<Due> after) {
           .thenComparing(moved -> moved.due().dueBefore().orElse(Instant.MAX));
 
   /** Returns the current deadline, or the new one if there is none. */
-  public Due due() {
+  public StepDeadline due() {
     return before.or(() -> after).orElseThrow();
   }
 
   /** Returns whether the due date is unchanged, because closed days count towards its limit. */
-  public boolean stays() {
-    return before.flatMap(Due::dueBefore).equals(after.flatMap(Due::dueBefore));
+  public boolean isUnchanged() {
+    return before.flatMap(StepDeadline::dueBefore).equals(after.flatMap(StepDeadline::dueBefore));
   }
 
   public Change change() {
@@ -41,7 +41,7 @@ public record MovedDate(Optional<Due> before, Optional<Due> after) {
   }
 
   /** A target date is never overdue. */
-  private static boolean overdue(Due due) {
-    return due.state() == Due.State.OVERDUE && !due.target();
+  private static boolean overdue(StepDeadline due) {
+    return due.state() == StepDeadline.State.OVERDUE && !due.target();
   }
 }

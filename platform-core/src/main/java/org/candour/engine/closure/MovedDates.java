@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.Due;
+import org.candour.engine.progress.StepDeadline;
 
 /**
  * The effect of a different calendar on one case's deadlines.
@@ -18,34 +18,37 @@ import org.candour.engine.progress.Due;
  *     because closed days count towards them
  * @param outOfOrder steps that would fall due after a step that has to wait for them
  */
-public record MovedDates(List<MovedDate> all, List<OutOfOrder> outOfOrder) {
+public record MovedDates(List<MovedDate> all, List<DeadlineOrderConflict> outOfOrder) {
   public MovedDates {
     all = List.copyOf(all);
     outOfOrder = List.copyOf(outOfOrder);
   }
 
   /** Identifies an obligation independently of its date. */
-  private record Which(String review, String step, String rule, String owes, long anchor) {
-    static Which of(Due due) {
-      return new Which(
+  private record ObligationKey(String review, String step, String rule, String owes, long anchor) {
+    static ObligationKey of(StepDeadline due) {
+      return new ObligationKey(
           due.review(), due.step(), due.rule().id().value(), due.owes(), due.anchorPlace());
     }
   }
 
   /** Compares the deadlines of two assessments made with different calendars. */
   public static MovedDates between(Assessment before, Assessment after) {
-    return new MovedDates(moved(before, after), OutOfOrder.since(before, after));
+    return new MovedDates(
+        moved(before, after), DeadlineOrderConflict.introducedBetween(before, after));
   }
 
   private static List<MovedDate> moved(Assessment before, Assessment after) {
-    Map<Which, Deque<Due>> then = new HashMap<>();
+    Map<ObligationKey, Deque<StepDeadline>> then = new HashMap<>();
     dated(after)
-        .forEach(due -> then.computeIfAbsent(Which.of(due), w -> new ArrayDeque<>()).add(due));
+        .forEach(
+            due -> then.computeIfAbsent(ObligationKey.of(due), w -> new ArrayDeque<>()).add(due));
     List<MovedDate> moved = new ArrayList<>();
-    for (Due due : dated(before)) {
-      Optional<Due> same = Optional.ofNullable(then.get(Which.of(due))).map(Deque::poll);
-      if (!same.flatMap(Due::dueBefore).equals(due.dueBefore())
-          || same.filter(its -> stays(due, its)).isPresent()) {
+    for (StepDeadline due : dated(before)) {
+      Optional<StepDeadline> same =
+          Optional.ofNullable(then.get(ObligationKey.of(due))).map(Deque::poll);
+      if (!same.flatMap(StepDeadline::dueBefore).equals(due.dueBefore())
+          || same.filter(stepDeadline -> wouldMoveInOfficeDays(due, stepDeadline)).isPresent()) {
         moved.add(new MovedDate(Optional.of(due), same));
       }
     }
@@ -58,17 +61,25 @@ public record MovedDates(List<MovedDate> all, List<OutOfOrder> outOfOrder) {
   }
 
   /** Returns whether the closure would move the deadline if its limit counted office days. */
-  private static boolean stays(Due before, Due after) {
-    return !byTheOffice(before).equals(byTheOffice(after));
+  private static boolean wouldMoveInOfficeDays(StepDeadline before, StepDeadline after) {
+    return !dueInOfficeDays(before).equals(dueInOfficeDays(after));
   }
 
-  private static Optional<LocalDate> byTheOffice(Due due) {
+  private static Optional<LocalDate> dueInOfficeDays(StepDeadline due) {
     return due.reckoning()
-        .filter(its -> !its.limit().byTheOffice().equals(its.limit()))
-        .map(its -> its.limit().byTheOffice().from(its.anchor(), its.calendar()).day());
+        .filter(
+            deadlineCalculation ->
+                !deadlineCalculation.limit().skippingClosures().equals(deadlineCalculation.limit()))
+        .map(
+            deadlineCalculation ->
+                deadlineCalculation
+                    .limit()
+                    .skippingClosures()
+                    .from(deadlineCalculation.anchor(), deadlineCalculation.calendar())
+                    .day());
   }
 
-  private static List<Due> dated(Assessment assessment) {
+  private static List<StepDeadline> dated(Assessment assessment) {
     return assessment.open().stream().filter(due -> due.dueBefore().isPresent()).toList();
   }
 }

@@ -11,19 +11,19 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.criteria.Value;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.AccessAsked;
-import org.candour.journal.Happening.AccessEnded;
-import org.candour.journal.Happening.AccessGiven;
-import org.candour.journal.Happening.AccessRefused;
-import org.candour.journal.Happening.ConflictDeclared;
-import org.candour.journal.Happening.ConflictEnded;
-import org.candour.journal.Happening.DeclarationsMade;
-import org.candour.journal.Happening.TakesPart;
-import org.candour.journal.Happening.TakesPartNoLonger;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.AccessAsked;
+import org.candour.journal.JournalEvent.AccessEnded;
+import org.candour.journal.JournalEvent.AccessGiven;
+import org.candour.journal.JournalEvent.AccessRefused;
+import org.candour.journal.JournalEvent.ConflictDeclared;
+import org.candour.journal.JournalEvent.ConflictEnded;
+import org.candour.journal.JournalEvent.DeclarationsMade;
+import org.candour.journal.JournalEvent.TakesPart;
+import org.candour.journal.JournalEvent.TakesPartNoLonger;
 import org.candour.tenancy.PersonId;
-import org.candour.time.When;
+import org.candour.time.EventTime;
 
 /**
  * The access data in a case's journal, beyond what follows from posts, seats and agencies. Expiry
@@ -36,11 +36,11 @@ import org.candour.time.When;
  * @param parts the representatives of each agency, by agency id
  */
 public record AccessRecord(
-    Map<PersonId, When> excluded,
-    Map<PersonId, Request> waiting,
+    Map<PersonId, EventTime> excluded,
+    Map<PersonId, PendingRequest> waiting,
     Map<PersonId, LocalDate> given,
     Map<PersonId, Set<String>> declared,
-    Map<String, Part> parts) {
+    Map<String, Representatives> parts) {
 
   /**
    * One agency's representatives in the case.
@@ -48,33 +48,33 @@ public record AccessRecord(
    * @param contact the person who names the others; empty if none is set
    * @param people all representatives, including the contact
    */
-  public record Part(Optional<PersonId> contact, Set<PersonId> people) {
-    static final Part NOBODY = new Part(Optional.empty(), Set.of());
+  public record Representatives(Optional<PersonId> contact, Set<PersonId> people) {
+    static final Representatives NOBODY = new Representatives(Optional.empty(), Set.of());
 
-    public Part {
+    public Representatives {
       people = Set.copyOf(people);
     }
 
-    private Part with(PersonId person, boolean asContact) {
+    private Representatives with(PersonId person, boolean asContact) {
       Set<PersonId> all = new HashSet<>(people);
       all.add(person);
-      return new Part(asContact ? Optional.of(person) : contact, all);
+      return new Representatives(asContact ? Optional.of(person) : contact, all);
     }
 
-    private Part without(PersonId person) {
+    private Representatives without(PersonId person) {
       Set<PersonId> left = new HashSet<>(people);
       left.remove(person);
-      return new Part(contact.filter(one -> !one.equals(person)), left);
+      return new Representatives(contact.filter(personId -> !personId.equals(person)), left);
     }
   }
 
   /** A pending access request. */
-  public record Request(PersonId person, When asked, Optional<String> reason) {}
+  public record PendingRequest(PersonId person, EventTime asked, Optional<String> reason) {}
 
   /** The answer key that holds the reason in access events. */
   public static final String REASON = "reason";
 
-  public static AccessRecord of(List<Entry> journal) {
+  public static AccessRecord of(List<JournalEntry> journal) {
     AccessRecord read =
         new AccessRecord(
             new LinkedHashMap<>(),
@@ -83,7 +83,7 @@ public record AccessRecord(
             new LinkedHashMap<>(),
             new LinkedHashMap<>());
     for (KnownEntry known : new ArrayList<>(KnownEntry.upTo(Instant.MAX, journal))) {
-      if (known.stands()) {
+      if (known.isActive()) {
         read.read(known);
       }
     }
@@ -91,43 +91,51 @@ public record AccessRecord(
   }
 
   private void read(KnownEntry known) {
-    Happening what = known.what();
-    if (what instanceof ConflictDeclared it) {
-      excluded.put(it.person(), known.happened());
-    } else if (what instanceof ConflictEnded it) {
-      excluded.remove(it.person());
-    } else if (what instanceof DeclarationsMade it) {
-      declared.computeIfAbsent(it.person(), p -> new HashSet<>()).addAll(it.declarations());
-    } else if (what instanceof AccessAsked it) {
-      waiting.put(it.person(), new Request(it.person(), known.happened(), reason(it)));
-    } else if (what instanceof AccessGiven it) {
-      waiting.remove(it.person());
-      given.put(it.person(), it.until());
-    } else if (what instanceof AccessRefused it) {
-      waiting.remove(it.person());
-    } else if (what instanceof AccessEnded it) {
-      given.remove(it.person());
-    } else if (what instanceof TakesPart it) {
-      parts.put(it.agency(), part(it.agency()).with(it.person(), it.contact()));
-    } else if (what instanceof TakesPartNoLonger it) {
-      parts.put(it.agency(), part(it.agency()).without(it.person()));
+    JournalEvent event = known.what();
+    if (event instanceof ConflictDeclared conflictDeclared) {
+      excluded.put(conflictDeclared.person(), known.happened());
+    } else if (event instanceof ConflictEnded conflictEnded) {
+      excluded.remove(conflictEnded.person());
+    } else if (event instanceof DeclarationsMade declarationsMade) {
+      declared
+          .computeIfAbsent(declarationsMade.person(), person -> new HashSet<>())
+          .addAll(declarationsMade.declarations());
+    } else if (event instanceof AccessAsked accessAsked) {
+      waiting.put(
+          accessAsked.person(),
+          new PendingRequest(accessAsked.person(), known.happened(), reason(accessAsked)));
+    } else if (event instanceof AccessGiven accessGiven) {
+      waiting.remove(accessGiven.person());
+      given.put(accessGiven.person(), accessGiven.until());
+    } else if (event instanceof AccessRefused accessRefused) {
+      waiting.remove(accessRefused.person());
+    } else if (event instanceof AccessEnded accessEnded) {
+      given.remove(accessEnded.person());
+    } else if (event instanceof TakesPart takesPart) {
+      parts.put(
+          takesPart.agency(),
+          representativesOf(takesPart.agency()).with(takesPart.person(), takesPart.contact()));
+    } else if (event instanceof TakesPartNoLonger takesPartNoLonger) {
+      parts.put(
+          takesPartNoLonger.agency(),
+          representativesOf(takesPartNoLonger.agency()).without(takesPartNoLonger.person()));
     }
   }
 
   /** Returns an agency's representatives. */
-  public Part part(String agency) {
-    return parts.getOrDefault(agency, Part.NOBODY);
+  public Representatives representativesOf(String agency) {
+    return parts.getOrDefault(agency, Representatives.NOBODY);
   }
 
-  private static Optional<String> reason(AccessAsked it) {
-    Value value = it.answers().get(REASON);
+  private static Optional<String> reason(AccessAsked accessAsked) {
+    Value value = accessAsked.answers().get(REASON);
     return value != null && value.open() instanceof Value.Text text
         ? Optional.of(text.text())
         : Optional.empty();
   }
 
   /** Returns whether a person's granted access covers the day. */
-  public boolean mayOnRequest(PersonId person, LocalDate day) {
+  public boolean hasGrantOn(PersonId person, LocalDate day) {
     return Optional.ofNullable(given.get(person)).filter(until -> !day.isAfter(until)).isPresent();
   }
 }

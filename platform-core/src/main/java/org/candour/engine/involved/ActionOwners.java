@@ -1,7 +1,7 @@
 package org.candour.engine.involved;
 
 import java.util.Set;
-import org.candour.engine.actions.ActionStanding;
+import org.candour.engine.actions.ActionStatus;
 import org.candour.engine.progress.CaseFile;
 import org.candour.engine.ruling.Authority;
 import org.candour.tenancy.PersonId;
@@ -19,10 +19,10 @@ public record ActionOwners(Authority authority, Set<PersonId> excluded) {
   }
 
   /** Returns whether the person has access to the action. */
-  public boolean has(PersonId person, ActionStanding action) {
+  public boolean includes(PersonId person, ActionStatus action) {
     return !excluded.contains(person)
-        && (answers(person, action.agency())
-            || (authority.speaksFor(person, action.agency())
+        && (isDefaultOwner(person, action.agency())
+            || (authority.represents(person, action.agency())
                 && action.person().filter(person::equals).isPresent()));
   }
 
@@ -30,23 +30,23 @@ public record ActionOwners(Authority authority, Set<PersonId> excluded) {
    * Returns whether the action is assigned to this person. If it has a named assignee, it is theirs
    * alone.
    *
-   * @param opens whether the person has access to the case
+   * @param hasCaseAccess whether the person has access to the case
    */
-  public boolean isFor(PersonId person, ActionStanding action, boolean opens) {
+  public boolean isAssignedTo(PersonId person, ActionStatus action, boolean hasCaseAccess) {
     return !excluded.contains(person)
-        && authority.speaksFor(person, action.agency())
+        && authority.represents(person, action.agency())
         && action
             .person()
             .map(person::equals)
-            .orElseGet(() -> opens || answers(person, action.agency()));
+            .orElseGet(() -> hasCaseAccess || isDefaultOwner(person, action.agency()));
   }
 
   /** Returns whether the person is responsible for an agency's actions without being named. */
-  public boolean answers(PersonId person, String agency) {
-    if (!authority.speaksFor(person, agency)) {
+  public boolean isDefaultOwner(PersonId person, String agency) {
+    if (!authority.represents(person, agency)) {
       return false;
     }
-    Set<PersonId> contacts = new StandIns(authority).contacts(agency);
+    Set<PersonId> contacts = new AgencyStandIns(authority).contacts(agency);
     return contacts.isEmpty() || contacts.contains(person);
   }
 }

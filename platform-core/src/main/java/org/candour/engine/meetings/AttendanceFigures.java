@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.candour.body.Attendee;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.Happening.MeetingCalled;
+import org.candour.journal.JournalEvent.MeetingCalled;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -29,10 +29,14 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
    */
   public record Member(
       PersonId person, List<String> seats, int meetings, int came, int apologies, int deputies) {
-    private Member with(Invitee invitee, Set<PersonId> there) {
-      boolean here = there.contains(person);
+    private Member with(Invitee invitee, Set<PersonId> persons) {
+      boolean here = persons.contains(person);
       boolean sent =
-          invitee.said().flatMap(said -> said.deputy()).filter(there::contains).isPresent();
+          invitee
+              .said()
+              .flatMap(meetingAnswered -> meetingAnswered.deputy())
+              .filter(persons::contains)
+              .isPresent();
       boolean apology = !here && invitee.apologises();
       return new Member(
           person,
@@ -57,14 +61,14 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
 
   private Stream<String> meetings() {
     return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-        .filter(KnownEntry::stands)
+        .filter(KnownEntry::isActive)
         .map(KnownEntry::what)
         .filter(MeetingCalled.class::isInstance)
         .map(called -> ((MeetingCalled) called).meeting());
   }
 
-  private void count(MeetingStanding meeting, Map<PersonId, Member> members) {
-    Set<PersonId> there =
+  private void count(MeetingStatus meeting, Map<PersonId, Member> members) {
+    Set<PersonId> persons =
         Stream.concat(meeting.present().stream(), meeting.left().stream())
             .map(Attendee::person)
             .collect(Collectors.toSet());
@@ -72,8 +76,8 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
       if (!invitee.seats().isEmpty()) {
         members.merge(
             invitee.person(),
-            new Member(invitee.person(), List.of(), 0, 0, 0, 0).with(invitee, there),
-            (before, one) -> before.with(invitee, there));
+            new Member(invitee.person(), List.of(), 0, 0, 0, 0).with(invitee, persons),
+            (before, member) -> before.with(invitee, persons));
       }
     }
   }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import org.candour.body.appointment.Appointments;
 import org.candour.criteria.Facts;
-import org.candour.framework.History;
-import org.candour.journal.Entry;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.JournalEntry;
 import org.candour.tenancy.PersonId;
 import org.candour.time.WorkingCalendar;
 
@@ -19,8 +19,8 @@ import org.candour.time.WorkingCalendar;
  */
 public record BodyFile(
     String body,
-    List<Entry> journal,
-    History frameworks,
+    List<JournalEntry> journal,
+    FrameworkHistory frameworks,
     WorkingCalendar calendar,
     Appointments appointments,
     Map<String, CaseSummary> cases) {
@@ -33,13 +33,13 @@ public record BodyFile(
   }
 
   /** Returns a copy with different appointments. */
-  BodyFile held(Appointments others) {
+  BodyFile withAppointments(Appointments others) {
     return new BodyFile(body, journal, frameworks, calendar, others, cases);
   }
 
   /** Returns a copy with an entry appended. */
-  BodyFile plus(Entry entry) {
-    List<Entry> longer = new ArrayList<>(journal);
+  BodyFile plus(JournalEntry entry) {
+    List<JournalEntry> longer = new ArrayList<>(journal);
     longer.add(entry);
     return new BodyFile(body, longer, frameworks, calendar, appointments, cases);
   }

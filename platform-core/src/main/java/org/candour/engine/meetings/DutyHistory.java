@@ -9,21 +9,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.body.Programme.Held;
+import org.candour.body.MeetingProgramme.Held;
 import org.candour.body.frequency.Occurrences;
 import org.candour.body.frequency.Occurrences.Live;
 import org.candour.body.frequency.Occurrences.Occurrence;
 import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
 import org.candour.engine.ruling.KnownEntry;
 import org.candour.framework.Framework;
 import org.candour.framework.Occasion;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.Arrived;
-import org.candour.journal.Happening.DutyDone;
-import org.candour.journal.Happening.MeetingCalled;
-import org.candour.time.When;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.Arrived;
+import org.candour.journal.JournalEvent.DutyDone;
+import org.candour.journal.JournalEvent.MeetingCalled;
+import org.candour.time.EventTime;
 
 /**
  * A partnership's activity outside individual reviews. Anything dated after the day in question is
@@ -75,21 +75,22 @@ public record DutyHistory(
    * @param body the body id; empty for duties that belong to no body
    * @param today the day in question
    */
-  public static DutyHistory in(String body, List<Entry> journal, LocalDate today) {
+  public static DutyHistory in(String body, List<JournalEntry> journal, LocalDate today) {
     List<KnownEntry> all = KnownEntry.upTo(Instant.MAX, journal);
     Set<String> attended = attended(all);
     Set<String> calledOff = MeetingReader.calledOff(all);
     List<Held> held = new ArrayList<>();
     Map<String, List<Occurrences.Time>> done = new HashMap<>();
     for (KnownEntry known : all) {
-      if (known.stands() && known.what() instanceof MeetingCalled called) {
-        MeetingCalled it = MeetingReader.moved(called, all);
-        boolean ahead = !it.startsAt().day().isBefore(today);
-        if (!calledOff.contains(it.meeting()) && (ahead || attended.contains(it.meeting()))) {
-          held.add(new Held(it.startsAt().day(), it.mode()));
+      if (known.isActive() && known.what() instanceof MeetingCalled called) {
+        MeetingCalled meetingCalled = MeetingReader.moved(called, all);
+        boolean ahead = !meetingCalled.startsAt().day().isBefore(today);
+        if (!calledOff.contains(meetingCalled.meeting())
+            && (ahead || attended.contains(meetingCalled.meeting()))) {
+          held.add(new Held(meetingCalled.startsAt().day(), meetingCalled.mode()));
         }
-      } else if (known.stands() && known.what() instanceof DutyDone it) {
-        done.computeIfAbsent(it.duty(), d -> new ArrayList<>())
+      } else if (known.isActive() && known.what() instanceof DutyDone dutyDone) {
+        done.computeIfAbsent(dutyDone.duty(), d -> new ArrayList<>())
             .add(Occurrences.Time.on(known.happened().day()));
       }
     }
@@ -98,20 +99,20 @@ public record DutyHistory(
 
   private static Set<String> attended(List<KnownEntry> all) {
     return all.stream()
-        .filter(KnownEntry::stands)
+        .filter(KnownEntry::isActive)
         .map(KnownEntry::what)
         .filter(Arrived.class::isInstance)
-        .map(what -> ((Arrived) what).meeting())
+        .map(event -> ((Arrived) event).meeting())
         .collect(Collectors.toSet());
   }
 
   /** Returns a copy that adds these cases' reviews and the occasions arising from their steps. */
-  public DutyHistory seenIn(Framework framework, List<Assessment> cases) {
+  public DutyHistory withCases(Framework framework, List<Assessment> cases) {
     List<Occurrence> came = new ArrayList<>(occasions);
     List<Live> were = new ArrayList<>(live);
-    for (Assessment one : cases) {
-      String about = one.reference().orElse("a case");
-      for (ReviewStanding review : one.reviews()) {
+    for (Assessment assessment : cases) {
+      String about = assessment.reference().orElse("a case");
+      for (ReviewStatus review : assessment.reviews()) {
         were.add(live(review));
         framework
             .occasions()
@@ -125,29 +126,29 @@ public record DutyHistory(
     return new DutyHistory(meetings, done, came, were, begins);
   }
 
-  private static Optional<LocalDate> day(Occasion occasion, ReviewStanding review) {
+  private static Optional<LocalDate> day(Occasion occasion, ReviewStatus review) {
     if (!occasion.review().equals(Optional.of(review.type().id()))) {
       return Optional.empty();
     }
     return occasion
         .step()
-        .map(id -> review.step(id).flatMap(StepStanding::met))
+        .map(id -> review.step(id).flatMap(StepStatus::met))
         .orElse(Optional.of(review.opened()))
-        .map(When::day);
+        .map(EventTime::day);
   }
 
   /** A review is active until it has no outstanding steps. */
-  private static Live live(ReviewStanding review) {
+  private static Live live(ReviewStatus review) {
     boolean over = review.steps().stream().allMatch(DutyHistory::done);
     Optional<LocalDate> last =
         review.steps().stream()
             .flatMap(step -> step.met().stream())
-            .map(When::day)
+            .map(EventTime::day)
             .max(LocalDate::compareTo);
     return new Live(review.type().id(), review.opened().day(), over ? last : Optional.empty());
   }
 
-  private static boolean done(StepStanding step) {
-    return step.state() == StepStanding.State.MET || step.state() == StepStanding.State.NOT_ASKED;
+  private static boolean done(StepStatus step) {
+    return step.state() == StepStatus.State.MET || step.state() == StepStatus.State.NOT_ASKED;
   }
 }

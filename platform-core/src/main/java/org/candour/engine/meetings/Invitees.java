@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.body.Body;
 import org.candour.body.Seat;
-import org.candour.body.Seating;
+import org.candour.body.SeatResolver;
 import org.candour.body.appointment.Appointment;
 import org.candour.body.appointment.Appointments;
 import org.candour.body.appointment.Deputises;
@@ -22,9 +22,9 @@ import org.candour.criteria.Answer;
 import org.candour.criteria.Facts;
 import org.candour.engine.ruling.KnownEntry;
 import org.candour.framework.Framework;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.MeetingAnswered;
-import org.candour.journal.Happening.MeetingMoved;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.MeetingAnswered;
+import org.candour.journal.JournalEvent.MeetingMoved;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -32,7 +32,7 @@ import org.candour.tenancy.PersonId;
  * item. The holder of a conditional seat is expected only once a case that has that seat is on the
  * agenda.
  */
-public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
+public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
 
   /**
    * An expected attendee.
@@ -53,7 +53,7 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
 
     /** Returns whether they have sent apologies. */
     public boolean apologises() {
-      return said.filter(its -> !its.comes()).isPresent();
+      return said.filter(meetingAnswered -> !meetingAnswered.comes()).isPresent();
     }
   }
 
@@ -65,7 +65,7 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
   public List<Invitee> all() {
     Optional<Framework> framework = bodyFile.frameworks().on(day());
     return framework
-        .flatMap(its -> its.body(bodyFile.body()))
+        .flatMap(version -> version.body(bodyFile.body()))
         .map(body -> all(framework.orElseThrow(), body))
         .orElse(List.of());
   }
@@ -75,11 +75,12 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
     Map<PersonId, PersonId> deputies = new HashMap<>();
     answered()
         .forEach(
-            it ->
-                it.deputy()
+            meetingAnswered ->
+                meetingAnswered
+                    .deputy()
                     .ifPresentOrElse(
-                        deputy -> deputies.put(it.person(), deputy),
-                        () -> deputies.remove(it.person())));
+                        deputy -> deputies.put(meetingAnswered.person(), deputy),
+                        () -> deputies.remove(meetingAnswered.person())));
     return Stream.concat(all().stream().map(Invitee::person), deputies.values().stream())
         .distinct()
         .toList();
@@ -87,21 +88,24 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
 
   private Stream<MeetingAnswered> answered() {
     return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-        .filter(KnownEntry::stands)
+        .filter(KnownEntry::isActive)
         .map(KnownEntry::what)
-        .filter(what -> what instanceof MeetingAnswered it && isHere(it.meeting()))
+        .filter(
+            event ->
+                event instanceof MeetingAnswered meetingAnswered
+                    && isThisMeeting(meetingAnswered.meeting()))
         .map(MeetingAnswered.class::cast);
   }
 
   /** Finds an invitee. Returns empty if the person is not expected. */
   public Optional<Invitee> of(PersonId person) {
-    return all().stream().filter(its -> its.person().equals(person)).findFirst();
+    return all().stream().filter(invitee -> invitee.person().equals(person)).findFirst();
   }
 
   private List<Invitee> all(Framework framework, Body body) {
-    Map<PersonId, MeetingAnswered> said = said();
-    Seating members = seating(framework, body, held -> !(held instanceof Deputises));
-    Seating deputies = seating(framework, body, Deputises.class::isInstance);
+    Map<PersonId, MeetingAnswered> replies = latestReplies();
+    SeatResolver members = seating(framework, body, held -> !(held instanceof Deputises));
+    SeatResolver deputies = seating(framework, body, Deputises.class::isInstance);
     List<Invitee> all = new ArrayList<>();
     Set<PersonId> people = new LinkedHashSet<>();
     for (PersonId person : people(members)) {
@@ -112,7 +116,7 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
             new Invitee(
                 person,
                 seats.stream().map(Seat::name).toList(),
-                Optional.ofNullable(said.get(person)),
+                Optional.ofNullable(replies.get(person)),
                 people(deputies).stream()
                     .filter(other -> !other.equals(person))
                     .filter(other -> seats(deputies, other).stream().anyMatch(seats::contains))
@@ -126,29 +130,29 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
             person ->
                 all.add(
                     new Invitee(
-                        person, List.of(), Optional.ofNullable(said.get(person)), List.of())));
+                        person, List.of(), Optional.ofNullable(replies.get(person)), List.of())));
     return all;
   }
 
-  private Seating seating(Framework framework, Body body, Predicate<Holding> which) {
-    return new Seating(
+  private SeatResolver seating(Framework framework, Body body, Predicate<Holding> condition) {
+    return new SeatResolver(
         framework.register(),
         body,
         new Appointments(
             bodyFile.appointments().all().stream()
-                .filter(held -> which.test(held.holding()))
+                .filter(held -> condition.test(held.holding()))
                 .toList()));
   }
 
-  private List<PersonId> people(Seating seating) {
+  private List<PersonId> people(SeatResolver seating) {
     return seating.appointments().on(day()).map(Appointment::person).distinct().toList();
   }
 
-  private List<Seat> seats(Seating seating, PersonId person) {
-    return seating.carriedBy(person, day()).stream().filter(this::isThere).toList();
+  private List<Seat> seats(SeatResolver seating, PersonId person) {
+    return seating.carriedBy(person, day()).stream().filter(this::appliesToAgenda).toList();
   }
 
-  private boolean isThere(Seat seat) {
+  private boolean appliesToAgenda(Seat seat) {
     return seat.onlyWhen().isEmpty() || cases().anyMatch(facts -> seat.exists(facts) == Answer.YES);
   }
 
@@ -162,20 +166,24 @@ public record Invitees(BodyFile bodyFile, MeetingStanding meeting) {
    * Returns each person's latest reply. Replies from before the meeting was moved were for another
    * date and are discarded.
    */
-  private Map<PersonId, MeetingAnswered> said() {
-    Map<PersonId, MeetingAnswered> said = new HashMap<>();
+  private Map<PersonId, MeetingAnswered> latestReplies() {
+    Map<PersonId, MeetingAnswered> replies = new HashMap<>();
     for (KnownEntry known : KnownEntry.upTo(Instant.MAX, bodyFile.journal())) {
-      Happening what = known.what();
-      if (known.stands() && what instanceof MeetingAnswered it && isHere(it.meeting())) {
-        said.put(it.person(), it);
-      } else if (known.stands() && what instanceof MeetingMoved it && isHere(it.meeting())) {
-        said.clear();
+      JournalEvent event = known.what();
+      if (known.isActive()
+          && event instanceof MeetingAnswered meetingAnswered
+          && isThisMeeting(meetingAnswered.meeting())) {
+        replies.put(meetingAnswered.person(), meetingAnswered);
+      } else if (known.isActive()
+          && event instanceof MeetingMoved meetingMoved
+          && isThisMeeting(meetingMoved.meeting())) {
+        replies.clear();
       }
     }
-    return said;
+    return replies;
   }
 
-  private boolean isHere(String id) {
+  private boolean isThisMeeting(String id) {
     return id.equals(meeting.meeting());
   }
 }

@@ -9,7 +9,7 @@ public final class JoiningLink {
       "Enter the whole address, as the invitation of the video service has it. It begins with"
           + " https://";
 
-  private static final int LONGEST = 1000;
+  private static final int MAX_LENGTH = 1000;
 
   private JoiningLink() {}
 
@@ -17,10 +17,10 @@ public final class JoiningLink {
    * Returns whether the text is an HTTPS URL with a host and no user info. It is sent to every
    * invitee, so it must be safe.
    */
-  public static boolean isOne(String text) {
+  public static boolean isValid(String text) {
     try {
       URI link = URI.create(text);
-      return text.length() <= LONGEST
+      return text.length() <= MAX_LENGTH
           && "https".equalsIgnoreCase(link.getScheme())
           && link.getHost() != null
           && link.getUserInfo() == null;

@@ -11,22 +11,22 @@ import java.util.stream.Collectors;
 import org.candour.body.Attendee;
 import org.candour.body.Body;
 import org.candour.body.ChairTurn;
-import org.candour.body.Seating;
+import org.candour.body.SeatResolver;
 import org.candour.criteria.Facts;
-import org.candour.engine.meetings.MeetingStanding.ItemStanding;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.ruling.KnownEntry;
 import org.candour.engine.sitting.ChairRules;
 import org.candour.engine.sitting.QuorumRules;
 import org.candour.framework.Constitution;
 import org.candour.framework.Framework;
-import org.candour.journal.Happening.InterestDeclared;
-import org.candour.journal.Happening.InvitationEnded;
-import org.candour.journal.Happening.Invited;
-import org.candour.journal.Happening.ItemConcluded;
-import org.candour.journal.Happening.ItemListed;
-import org.candour.journal.Happening.MeetingCalled;
-import org.candour.journal.Happening.MeetingCalledOff;
-import org.candour.journal.Happening.MeetingMoved;
+import org.candour.journal.JournalEvent.InterestDeclared;
+import org.candour.journal.JournalEvent.InvitationEnded;
+import org.candour.journal.JournalEvent.Invited;
+import org.candour.journal.JournalEvent.ItemConcluded;
+import org.candour.journal.JournalEvent.ItemListed;
+import org.candour.journal.JournalEvent.MeetingCalled;
+import org.candour.journal.JournalEvent.MeetingCalledOff;
+import org.candour.journal.JournalEvent.MeetingMoved;
 import org.candour.journal.Sitting;
 import org.candour.pathway.Step;
 import org.candour.tenancy.PersonId;
@@ -37,10 +37,10 @@ import org.candour.tenancy.PersonId;
  */
 public record MeetingReader(BodyFile bodyFile, Instant at) {
 
-  public Optional<MeetingStanding> read(String meeting) {
+  public Optional<MeetingStatus> read(String meeting) {
     List<KnownEntry> known =
         KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-            .filter(KnownEntry::stands)
+            .filter(KnownEntry::isActive)
             .toList();
     return known.stream()
         .map(KnownEntry::what)
@@ -54,7 +54,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   /** Returns the meeting's calling event with its latest start time. */
   static MeetingCalled moved(MeetingCalled called, List<KnownEntry> known) {
     return known.stream()
-        .filter(KnownEntry::stands)
+        .filter(KnownEntry::isActive)
         .map(KnownEntry::what)
         .filter(MeetingMoved.class::isInstance)
         .map(MeetingMoved.class::cast)
@@ -67,35 +67,35 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   /** Returns the ids of cancelled meetings. */
   static Set<String> calledOff(List<KnownEntry> known) {
     return known.stream()
-        .filter(KnownEntry::stands)
+        .filter(KnownEntry::isActive)
         .map(KnownEntry::what)
         .filter(MeetingCalledOff.class::isInstance)
         .map(off -> ((MeetingCalledOff) off).meeting())
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private Optional<MeetingStanding> read(MeetingCalled called, List<KnownEntry> known) {
+  private Optional<MeetingStatus> read(MeetingCalled called, List<KnownEntry> known) {
     Optional<Framework> framework = bodyFile.frameworks().on(called.startsAt().day());
     return framework
         .flatMap(f -> f.body(bodyFile.body()))
         .map(body -> read(called, known, framework.orElseThrow(), body));
   }
 
-  private MeetingStanding read(
+  private MeetingStatus read(
       MeetingCalled called, List<KnownEntry> known, Framework framework, Body body) {
     Presence presence = Presence.of(called.meeting(), known, at);
     List<ItemListed> listed = listed(called, known);
     List<Facts> cases = listed.stream().map(i -> summary(i).facts()).distinct().toList();
     MeetingSeats seats = seats(called, framework, body);
-    return new MeetingStanding(
+    return new MeetingStatus(
         bodyFile.body(),
         body.name(),
         called.meeting(),
         called.startsAt(),
         called.mode(),
         calledOff(known).contains(called.meeting()),
-        presence.here().stream().map(a -> seats.once(a, cases)).toList(),
-        presence.gone().stream().map(a -> seats.once(a, cases)).toList(),
+        presence.present().stream().map(a -> seats.forMeeting(a, cases)).toList(),
+        presence.departed().stream().map(a -> seats.forMeeting(a, cases)).toList(),
         presence.chair(),
         listed.stream().flatMap(i -> item(called, i, known, presence).stream()).toList());
   }
@@ -156,9 +156,9 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
     aside.addAll(summary(listed).excluded());
     MeetingSeats seats = seats(called, framework, constitution.body());
     List<Attendee> present =
-        presence.here().stream()
+        presence.present().stream()
             .filter(a -> !aside.contains(a.person()))
-            .flatMap(a -> seats.all(a, facts).stream())
+            .flatMap(a -> seats.forCase(a, facts).stream())
             .toList();
     Sitting sitting =
         new Sitting(
@@ -170,8 +170,8 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
             presence.chair(),
             present,
             List.of(),
-            (int) presence.here().stream().filter(a -> aside.contains(a.person())).count(),
-            new Seating(framework.register(), constitution.body(), bodyFile.appointments())
+            (int) presence.present().stream().filter(a -> aside.contains(a.person())).count(),
+            new SeatResolver(framework.register(), constitution.body(), bodyFile.appointments())
                 .filled(day, facts),
             turns(presence, aside, seats, facts));
     ChairRules chair = ChairRules.of(constitution, sitting, facts, day, framework.register());
@@ -180,9 +180,9 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         listed.caseId(),
         listed.review(),
         listed.step(),
-        new QuorumRules(constitution).judge(sitting, facts).verdict(),
+        new QuorumRules(constitution).evaluate(sitting, facts).verdict(),
         chair.says(sitting),
-        chair.may(sitting),
+        chair.eligibleChairs(sitting),
         chair.against(sitting),
         sitting,
         concluded(listed, known),
@@ -192,11 +192,13 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   /** Returns an item's current invitees, in the order invited. */
   private static List<PersonId> invited(ItemListed listed, List<KnownEntry> known) {
     Set<PersonId> invited = new LinkedHashSet<>();
-    for (KnownEntry one : known) {
-      if (one.what() instanceof Invited it && it.item().equals(listed.item())) {
-        invited.add(it.person());
-      } else if (one.what() instanceof InvitationEnded it && it.item().equals(listed.item())) {
-        invited.remove(it.person());
+    for (KnownEntry entry : known) {
+      if (entry.what() instanceof Invited otherInvited
+          && otherInvited.item().equals(listed.item())) {
+        invited.add(otherInvited.person());
+      } else if (entry.what() instanceof InvitationEnded invitationEnded
+          && invitationEnded.item().equals(listed.item())) {
+        invited.remove(invitationEnded.person());
       }
     }
     return List.copyOf(invited);
@@ -204,9 +206,9 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
 
   private static Set<ChairTurn> turns(
       Presence presence, Set<PersonId> aside, MeetingSeats seats, Facts facts) {
-    return presence.here().stream()
+    return presence.present().stream()
         .filter(a -> aside.contains(a.person()))
-        .flatMap(a -> seats.all(a, facts).stream())
+        .flatMap(a -> seats.forCase(a, facts).stream())
         .flatMap(ChairTurn::of)
         .collect(Collectors.toUnmodifiableSet());
   }

@@ -8,10 +8,10 @@ import org.candour.body.AttendanceClass;
 import org.candour.body.Attendee;
 import org.candour.body.Body;
 import org.candour.body.Register;
-import org.candour.body.Seating;
+import org.candour.body.SeatResolver;
 import org.candour.body.appointment.Appointments;
 import org.candour.criteria.Facts;
-import org.candour.journal.Happening.Arrived;
+import org.candour.journal.JournalEvent.Arrived;
 
 /**
  * Assigns attendees to the seats they may take for a case. Attendees are shown by post or seat,
@@ -23,30 +23,30 @@ record MeetingSeats(Register register, Body body, Appointments appointments, Loc
    * Returns an attendee for the meeting as a whole, seated if they have a seat for any of its
    * cases.
    */
-  Attendee once(Arrived arrived, List<Facts> cases) {
+  Attendee forMeeting(Arrived arrived, List<Facts> cases) {
     return cases.stream()
-        .map(facts -> all(arrived, facts).get(0))
+        .map(facts -> forCase(arrived, facts).get(0))
         .filter(a -> a.seat().isPresent())
         .findFirst()
-        .orElseGet(() -> all(arrived, Facts.none()).get(0));
+        .orElseGet(() -> forCase(arrived, Facts.none()).get(0));
   }
 
   /**
    * Returns one attendee for each seat that the person takes for this case, or a guest if they have
    * none.
    */
-  List<Attendee> all(Arrived arrived, Facts facts) {
+  List<Attendee> forCase(Arrived arrived, Facts facts) {
     Set<String> posts = appointments.postsOf(arrived.person(), day);
     String shownAs = shownAs(arrived, posts);
     if (!arrived.as().seated()) {
       return List.of(guest(arrived, arrived.as(), shownAs).holding(posts));
     }
     List<Attendee> seated =
-        new Seating(register, body, appointments)
+        new SeatResolver(register, body, appointments)
             .of(arrived.person(), shownAs, day, facts).offers().stream()
                 .filter(o -> arrived.seat().map(o.seat().id()::equals).orElse(true))
                 .filter(o -> o.as() == arrived.as())
-                .map(o -> o.taken(posts, arrived.mode(), shownAs, register))
+                .map(o -> o.toAttendee(posts, arrived.mode(), shownAs, register))
                 .toList();
     return seated.isEmpty()
         ? List.of(guest(arrived, AttendanceClass.INVITEE, shownAs).holding(posts))
@@ -61,7 +61,11 @@ record MeetingSeats(Register register, Body body, Appointments appointments, Loc
     Optional<String> post = posts.stream().sorted().map(register::postName).findFirst();
     Optional<String> agency = arrived.agency().map(register::agencyName);
     return post.map(
-            p -> agency.filter(a -> !Register.says(p, a)).map(a -> p + " (" + a + ")").orElse(p))
+            postName ->
+                agency
+                    .filter(a -> !Register.mentionsAgency(postName, a))
+                    .map(a -> postName + " (" + a + ")")
+                    .orElse(postName))
         .or(() -> agency.map(a -> "A representative of " + a))
         .orElse("Somebody without a post");
   }

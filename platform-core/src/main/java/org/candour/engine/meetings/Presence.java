@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.Arrived;
-import org.candour.journal.Happening.ChairTaken;
-import org.candour.journal.Happening.Departed;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Arrived;
+import org.candour.journal.JournalEvent.ChairTaken;
+import org.candour.journal.JournalEvent.Departed;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -25,19 +25,19 @@ import org.candour.tenancy.PersonId;
  * @param chair the person who last took the chair, if present; after they leave, the chair is empty
  *     until they return or another person takes it
  */
-record Presence(List<Arrived> here, List<Arrived> gone, Optional<PersonId> chair) {
+record Presence(List<Arrived> present, List<Arrived> departed, Optional<PersonId> chair) {
 
   static Presence of(String meeting, List<KnownEntry> known, Instant at) {
     Map<PersonId, List<KnownEntry>> byPerson = new LinkedHashMap<>();
     for (KnownEntry k : known) {
       if (!k.happened().start().isAfter(at)) {
         person(k.what(), meeting)
-            .ifPresent(p -> byPerson.computeIfAbsent(p, x -> new ArrayList<>()).add(k));
+            .ifPresent(person -> byPerson.computeIfAbsent(person, x -> new ArrayList<>()).add(k));
       }
     }
     List<Arrived> here = new ArrayList<>();
     List<Arrived> gone = new ArrayList<>();
-    byPerson.values().forEach(moves -> place(inOrder(moves), here, gone));
+    byPerson.values().forEach(moves -> classify(inOrder(moves), here, gone));
     Set<PersonId> in = here.stream().map(Arrived::person).collect(Collectors.toSet());
     return new Presence(here, gone, chair(meeting, known, at).filter(in::contains));
   }
@@ -53,11 +53,11 @@ record Presence(List<Arrived> here, List<Arrived> gone, Optional<PersonId> chair
         .reduce((earlier, later) -> later);
   }
 
-  private static Optional<PersonId> person(Happening what, String meeting) {
-    if (what instanceof Arrived a && a.meeting().equals(meeting)) {
+  private static Optional<PersonId> person(JournalEvent event, String meeting) {
+    if (event instanceof Arrived a && a.meeting().equals(meeting)) {
       return Optional.of(a.person());
     }
-    return what instanceof Departed d && d.meeting().equals(meeting)
+    return event instanceof Departed d && d.meeting().equals(meeting)
         ? Optional.of(d.person())
         : Optional.empty();
   }
@@ -68,7 +68,7 @@ record Presence(List<Arrived> here, List<Arrived> gone, Optional<PersonId> chair
         : moves.stream().sorted(Comparator.comparing(k -> k.happened().start())).toList();
   }
 
-  private static void place(List<KnownEntry> moves, List<Arrived> here, List<Arrived> gone) {
+  private static void classify(List<KnownEntry> moves, List<Arrived> here, List<Arrived> gone) {
     Optional<Arrived> last = Optional.empty();
     boolean in = false;
     for (KnownEntry move : moves) {

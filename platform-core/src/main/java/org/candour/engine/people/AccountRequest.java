@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.criteria.Value;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.Happening.AccountConfirmationRequested;
-import org.candour.journal.Happening.AccountConfirmed;
-import org.candour.journal.Happening.AccountDeclined;
-import org.candour.journal.Happening.InvitationAccepted;
-import org.candour.journal.Happening.InvitationWithdrawn;
+import org.candour.journal.JournalEvent.AccountConfirmationRequested;
+import org.candour.journal.JournalEvent.AccountConfirmed;
+import org.candour.journal.JournalEvent.AccountDeclined;
+import org.candour.journal.JournalEvent.InvitationAccepted;
+import org.candour.journal.JournalEvent.InvitationWithdrawn;
 import org.candour.tenancy.PersonId;
 
 /**

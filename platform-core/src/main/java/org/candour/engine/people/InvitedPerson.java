@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.Optional;
 import org.candour.body.appointment.Appointment;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /**
  * An invited person. Until they accept, they have a provisional id, hold no role and are not named
@@ -28,29 +28,29 @@ public record InvitedPerson(
   public static final Duration LINK = Duration.ofDays(7);
 
   /** Contains a space, which no account id can. */
-  private static final String MARK = "invited ";
+  private static final String ID_PREFIX = "invited ";
 
   /** Returns the provisional person id for this invitation id. */
-  public static PersonId called(String id) {
-    return new PersonId(MARK + id);
+  public static PersonId provisionalId(String id) {
+    return new PersonId(ID_PREFIX + id);
   }
 
   /** Returns whether this is an invitee's provisional id rather than an account. */
-  public static boolean is(PersonId person) {
-    return person.value().startsWith(MARK);
+  public static boolean isProvisional(PersonId person) {
+    return person.value().startsWith(ID_PREFIX);
   }
 
   /** Returns whether the invitation is still pending. */
-  public boolean waits() {
+  public boolean isPending() {
     return ended.isEmpty();
   }
 
   /** Returns when the link expires, which is the last instant of a day. */
   public Instant until() {
-    return Civil.endOf(Civil.dayOf(since.plus(LINK))).minusNanos(1000);
+    return LondonTime.endOf(LondonTime.dayOf(since.plus(LINK))).minusNanos(1000);
   }
 
-  InvitedPerson again(long entry, Instant at) {
+  InvitedPerson reissued(long entry, Instant at) {
     return new InvitedPerson(person, entry, at, account, ended);
   }
 
@@ -62,23 +62,23 @@ public record InvitedPerson(
    * Resolves a reserved appointment. It lapses if the invitation was withdrawn. Otherwise it starts
    * no earlier than the day of acceptance, provided that it had not already ended.
    */
-  Optional<Held> holds(Held offered) {
-    if (waits()) {
+  Optional<AppointmentStatus> resolve(AppointmentStatus offered) {
+    if (isPending()) {
       return Optional.of(offered);
     }
-    LocalDate day = Civil.dayOf(ended.orElseThrow());
-    Appointment its = offered.appointment();
+    LocalDate day = LondonTime.dayOf(ended.orElseThrow());
+    Appointment appointment = offered.appointment();
     return account
-        .filter(in -> its.until().map(last -> !last.isBefore(day)).orElse(true))
+        .filter(in -> appointment.until().map(last -> !last.isBefore(day)).orElse(true))
         .map(
             in ->
-                offered.as(
+                offered.withAppointment(
                     new Appointment(
                         in,
-                        its.agency(),
-                        its.holding(),
-                        its.from().isBefore(day) ? day : its.from(),
-                        its.until(),
-                        its.left())));
+                        appointment.agency(),
+                        appointment.holding(),
+                        appointment.from().isBefore(day) ? day : appointment.from(),
+                        appointment.until(),
+                        appointment.left())));
   }
 }

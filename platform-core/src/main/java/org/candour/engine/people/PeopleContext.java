@@ -5,29 +5,29 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.body.appointment.Holding;
-import org.candour.engine.closure.ClosureJudge;
+import org.candour.engine.closure.ClosureValidator;
 import org.candour.engine.closure.Closures;
 import org.candour.engine.ruling.Authority;
 import org.candour.engine.ruling.Proposal;
 import org.candour.framework.Framework;
-import org.candour.journal.Basis;
+import org.candour.journal.EntryBasis;
 import org.candour.rule.Reason;
 import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /**
  * The context in which an event about people is validated: the appointments before it, the
  * framework and the caller.
  *
  * @param before the journal before the whole proposal
- * @param grown the journal including the proposal's earlier entries
+ * @param soFar the journal including the proposal's earlier entries
  * @param framework the version that the entry uses
  * @param current the version in force today, which determines the caller's permissions
  */
 record PeopleContext(
     PeopleFile before,
-    PeopleFile grown,
+    PeopleFile soFar,
     Framework framework,
     Framework current,
     Proposal proposal) {
@@ -37,20 +37,20 @@ record PeopleContext(
   }
 
   LocalDate today() {
-    return Civil.dayOf(now());
+    return LondonTime.dayOf(now());
   }
 
   Roster roster() {
-    return Roster.of(grown.journal(), Instant.MAX);
+    return Roster.of(soFar.journal(), Instant.MAX);
   }
 
   /** Returns the roster as it would be without one entry. */
   Roster without(long place) {
     return Roster.of(
-        grown.journal().stream().filter(e -> e.place() != place).toList(), Instant.MAX);
+        soFar.journal().stream().filter(e -> e.place() != place).toList(), Instant.MAX);
   }
 
-  boolean self(PersonId person) {
+  boolean isCaller(PersonId person) {
     return proposal.by().person().equals(person);
   }
 
@@ -60,85 +60,86 @@ record PeopleContext(
   }
 
   private Authority authority(Roster roster) {
-    return Authority.at(now(), grown.frameworks(), roster.appointments());
+    return Authority.at(now(), soFar.frameworks(), roster.appointments());
   }
 
   private Set<String> posts() {
     return authority().postsOf(proposal.by().person());
   }
 
-  boolean runs() {
-    return authority().runs(proposal.by().person());
+  boolean isBusinessUnit() {
+    return authority().isBusinessUnit(proposal.by().person());
   }
 
   /** Returns whether the caller is a scrutineer today. */
-  boolean scrutinises() {
-    return authority().scrutinises(proposal.by().person());
+  boolean isScrutineer() {
+    return authority().isScrutineer(proposal.by().person());
   }
 
-  private boolean isRun() {
-    return !authority(Roster.of(before.journal(), Instant.MAX)).runners().isEmpty();
+  private boolean hasBusinessUnit() {
+    return !authority(Roster.of(before.journal(), Instant.MAX)).businessUnitMembers().isEmpty();
   }
 
   /** Returns the refusal if the caller may not make or end appointments to this role. */
-  Optional<Reason> mayAppoint(Holding holding) {
+  Optional<Reason> checkMayAppoint(Holding holding) {
     if (before.founding()) {
-      return mayFound();
+      return checkMayBootstrap();
     }
     Set<String> by = current.appointers(holding);
-    boolean theirs = by.isEmpty() ? runs() : by.stream().anyMatch(posts()::contains);
-    boolean reports = runs() && proposal.basis() == Basis.REPORT;
-    return theirs || reports ? Optional.empty() : Optional.of(notTheirs(by));
+    boolean permitted = by.isEmpty() ? isBusinessUnit() : by.stream().anyMatch(posts()::contains);
+    boolean reports = isBusinessUnit() && proposal.basis() == EntryBasis.REPORT;
+    return permitted || reports ? Optional.empty() : Optional.of(notAnAppointer(by));
   }
 
-  private Reason notTheirs(Set<String> by) {
+  private Reason notAnAppointer(Set<String> by) {
     if (by.isEmpty()) {
       return Reason.authority("Appointments here are made by the business unit.")
-          .toMend("Ask the business unit to make it.");
+          .withRemedy("Ask the business unit to make it.");
     }
     String who = Sentence.or(by.stream().map(current.register()::postName).toList());
     return Reason.authority("This appointment is made by whoever holds the post of " + who + ".")
-        .toMend(
-            runs()
+        .withRemedy(
+            isBusinessUnit()
                 ? "If they have made it, record it as a report with the date they made it."
                 : "Ask them to make it, or ask the business unit to record that they have.");
   }
 
   /** The service's configuration may appoint only a partnership's first people. */
-  private Optional<Reason> mayFound() {
-    return isRun()
+  private Optional<Reason> checkMayBootstrap() {
+    return hasBusinessUnit()
         ? Optional.of(
             Reason.authority("Somebody holds a post of the business unit here already.")
-                .toMend("They appoint everybody else."))
+                .withRemedy("They appoint everybody else."))
         : Optional.empty();
   }
 
   /** Returns the validator for closure days. */
-  ClosureJudge days() {
-    return new ClosureJudge(
+  ClosureValidator closureValidator() {
+    return new ClosureValidator(
         proposal.by().person(),
-        runs(),
-        proposal.basis() == Basis.REPORT,
+        isBusinessUnit(),
+        proposal.basis() == EntryBasis.REPORT,
         today(),
-        Closures.in(grown.journal()),
-        grown.calendar());
+        Closures.in(soFar.journal()),
+        soFar.calendar());
   }
 
   /** Returns the refusal if the caller may not add or edit people. */
-  Optional<Reason> mayName() {
+  Optional<Reason> checkMayManagePeople() {
     boolean appoints =
-        current.posts().keySet().stream().anyMatch(post -> posts().contains(post) && gives(post));
+        current.posts().keySet().stream()
+            .anyMatch(post -> posts().contains(post) && isAppointingPost(post));
     return before.founding()
-        ? mayFound()
-        : runs() || appoints
+        ? checkMayBootstrap()
+        : isBusinessUnit() || appoints
             ? Optional.empty()
             : Optional.of(
                 Reason.authority("The people of a partnership are kept by its business unit.")
-                    .toMend("Ask the business unit to record it."));
+                    .withRemedy("Ask the business unit to record it."));
   }
 
   /** Returns whether the holder of this post may make any appointment. */
-  private boolean gives(String post) {
+  private boolean isAppointingPost(String post) {
     return current.appointing().contains(post);
   }
 }

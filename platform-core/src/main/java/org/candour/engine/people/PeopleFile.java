@@ -2,9 +2,9 @@ package org.candour.engine.people;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.framework.History;
-import org.candour.journal.Entry;
-import org.candour.journal.Subject;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalSubject;
 import org.candour.time.WorkingCalendar;
 
 /**
@@ -15,9 +15,9 @@ import org.candour.time.WorkingCalendar;
  *     appoint the first people of a partnership that has no business unit
  */
 public record PeopleFile(
-    Subject subject,
-    List<Entry> journal,
-    History frameworks,
+    JournalSubject subject,
+    List<JournalEntry> journal,
+    FrameworkHistory frameworks,
     WorkingCalendar calendar,
     boolean founding) {
   public PeopleFile {
@@ -25,8 +25,8 @@ public record PeopleFile(
   }
 
   /** Returns a copy with an entry appended. */
-  PeopleFile plus(Entry entry) {
-    List<Entry> longer = new ArrayList<>(journal);
+  PeopleFile plus(JournalEntry entry) {
+    List<JournalEntry> longer = new ArrayList<>(journal);
     longer.add(entry);
     return new PeopleFile(subject, longer, frameworks, calendar, founding);
   }

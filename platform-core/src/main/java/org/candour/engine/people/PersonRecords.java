@@ -9,15 +9,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.engine.retention.RetentionStanding;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.Appointed;
-import org.candour.journal.Happening.AppointmentEnded;
-import org.candour.journal.Happening.HowToReach;
-import org.candour.journal.Happening.OfRecord;
-import org.candour.journal.Happening.PersonNamed;
-import org.candour.pathway.Retention;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Appointed;
+import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.journal.JournalEvent.HowToReach;
+import org.candour.journal.JournalEvent.OfRecord;
+import org.candour.journal.JournalEvent.PersonNamed;
+import org.candour.pathway.RetentionRules;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -25,70 +25,74 @@ import org.candour.tenancy.PersonId;
  *
  * @param entries each person's entries in order, including corrections and erasures of them
  */
-public record PersonRecords(Roster roster, Map<PersonId, List<Entry>> entries) {
+public record PersonRecords(Roster roster, Map<PersonId, List<JournalEntry>> entries) {
 
   /** Groups the journal. A person who accepted an invitation is one person under both ids. */
-  public static PersonRecords in(List<Entry> journal) {
+  public static PersonRecords in(List<JournalEntry> journal) {
     Roster roster = Roster.of(journal, Instant.MAX);
-    Map<PersonId, List<Entry>> all = new LinkedHashMap<>();
+    Map<PersonId, List<JournalEntry>> all = new LinkedHashMap<>();
     Map<Long, PersonId> byPlace = new HashMap<>();
     Map<String, PersonId> byAppointment = new HashMap<>();
-    for (Entry entry : journal) {
-      if (entry.what() instanceof Appointed it) {
-        byAppointment.put(it.appointment(), it.person());
+    for (JournalEntry entry : journal) {
+      if (entry.what() instanceof Appointed appointed) {
+        byAppointment.put(appointed.appointment(), appointed.person());
       }
       person(entry.what(), byAppointment)
-          .map(roster::who)
-          .or(() -> RetentionStanding.about(entry.what()).map(byPlace::get))
+          .map(roster::resolve)
+          .or(() -> RetentionStatus.targetEntry(entry.what()).map(byPlace::get))
           .ifPresent(
               person -> {
                 byPlace.put(entry.place(), person);
-                all.computeIfAbsent(person, its -> new ArrayList<>()).add(entry);
+                all.computeIfAbsent(person, personId -> new ArrayList<>()).add(entry);
               });
     }
     return new PersonRecords(roster, all);
   }
 
-  private static Optional<PersonId> person(Happening what, Map<String, PersonId> byAppointment) {
-    if (what instanceof PersonNamed it) {
-      return Optional.of(it.person());
+  private static Optional<PersonId> person(
+      JournalEvent event, Map<String, PersonId> byAppointment) {
+    if (event instanceof PersonNamed personNamed) {
+      return Optional.of(personNamed.person());
     }
-    if (what instanceof HowToReach it) {
-      return Optional.of(it.person());
+    if (event instanceof HowToReach howToReach) {
+      return Optional.of(howToReach.person());
     }
-    if (what instanceof Appointed it) {
-      return Optional.of(it.person());
+    if (event instanceof Appointed appointed) {
+      return Optional.of(appointed.person());
     }
-    if (what instanceof Happening.AccountConfirmationRequested request) {
+    if (event instanceof JournalEvent.AccountConfirmationRequested request) {
       return Optional.of(request.invited()); // an account that was not confirmed has no record
     }
-    if (what instanceof AppointmentEnded it) {
-      return Optional.ofNullable(byAppointment.get(it.appointment()));
+    if (event instanceof AppointmentEnded appointmentEnded) {
+      return Optional.ofNullable(byAppointment.get(appointmentEnded.appointment()));
     }
-    return what instanceof OfRecord it ? it.person() : Optional.empty();
+    return event instanceof OfRecord ofRecord ? ofRecord.person() : Optional.empty();
   }
 
   /**
    * Returns whether any personal data about the person remains, apart from the reason for an
    * erasure.
    */
-  public boolean knows(PersonId person) {
+  public boolean hasPersonalData(PersonId person) {
     return entries.getOrDefault(person, List.of()).stream()
-        .filter(entry -> !(entry.what() instanceof Happening.ValuesErased))
-        .anyMatch(entry -> !RetentionStanding.personal(entry).isEmpty());
+        .filter(entry -> !(entry.what() instanceof JournalEvent.ValuesErased))
+        .anyMatch(entry -> !RetentionStatus.personal(entry).isEmpty());
   }
 
   /** Returns the person's retention status, or empty if the id is unknown. */
-  public Optional<RetentionStanding> standing(PersonId person, Retention retention) {
+  public Optional<RetentionStatus> retentionStatus(PersonId person, RetentionRules retention) {
     return Optional.ofNullable(entries.get(person))
-        .map(its -> RetentionStanding.of(person, lastDay(person, its), its, retention));
+        .map(
+            journalEntries ->
+                RetentionStatus.of(
+                    person, lastDay(person, journalEntries), journalEntries, retention));
   }
 
   /**
    * Returns the last day on which the person held a role or, if they never did, the day their name
    * was last recorded.
    */
-  private Optional<LocalDate> lastDay(PersonId person, List<Entry> its) {
+  private Optional<LocalDate> lastDay(PersonId person, List<JournalEntry> journalEntries) {
     List<Optional<LocalDate>> ends =
         roster.held().stream()
             .filter(held -> !held.withdrawn() && held.appointment().person().equals(person))
@@ -102,7 +106,7 @@ public record PersonRecords(Roster roster, Map<PersonId, List<Entry>> entries) {
         .max(Comparator.naturalOrder())
         .or(
             () ->
-                its.stream()
+                journalEntries.stream()
                     .filter(entry -> entry.what() instanceof PersonNamed)
                     .map(entry -> entry.stamp().happened().day())
                     .max(Comparator.naturalOrder()));

@@ -3,11 +3,11 @@ package org.candour.engine.people;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.PolicyApproved;
-import org.candour.journal.Happening.PolicyReturned;
-import org.candour.journal.Happening.PolicySent;
-import org.candour.journal.Happening.PolicyWithdrawn;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.PolicyApproved;
+import org.candour.journal.JournalEvent.PolicyReturned;
+import org.candour.journal.JournalEvent.PolicySent;
+import org.candour.journal.JournalEvent.PolicyWithdrawn;
 import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 
@@ -19,46 +19,55 @@ import org.candour.tenancy.PersonId;
  * @param withdrawal the entry that withdrew it after approval
  */
 public record ProposedVersion(
-    PolicySent sent, Entry entry, Optional<Entry> answer, Optional<Entry> withdrawal) {
+    PolicySent sent,
+    JournalEntry entry,
+    Optional<JournalEntry> answer,
+    Optional<JournalEntry> withdrawal) {
 
   /** Reads all submissions from a partnership's journal, in order. At most one is pending. */
-  public static List<ProposedVersion> in(List<Entry> journal) {
+  public static List<ProposedVersion> in(List<JournalEntry> journal) {
     List<ProposedVersion> all = new ArrayList<>();
-    for (Entry entry : journal) {
-      if (entry.what() instanceof PolicySent it) {
-        all.add(new ProposedVersion(it, entry, Optional.empty(), Optional.empty()));
+    for (JournalEntry entry : journal) {
+      if (entry.what() instanceof PolicySent policySent) {
+        all.add(new ProposedVersion(policySent, entry, Optional.empty(), Optional.empty()));
       } else if (entry.what() instanceof PolicyApproved || entry.what() instanceof PolicyReturned) {
-        all.replaceAll(one -> one.waits() ? one.answered(entry) : one);
-      } else if (entry.what() instanceof PolicyWithdrawn it) {
-        all.replaceAll(one -> one.approved() && one.is(it.version()) ? one.withdrawn(entry) : one);
+        all.replaceAll(
+            proposedVersion ->
+                proposedVersion.isPending() ? proposedVersion.answered(entry) : proposedVersion);
+      } else if (entry.what() instanceof PolicyWithdrawn policyWithdrawn) {
+        all.replaceAll(
+            proposedVersion ->
+                proposedVersion.approved() && proposedVersion.hasVersion(policyWithdrawn.version())
+                    ? proposedVersion.withdrawn(entry)
+                    : proposedVersion);
       }
     }
     return List.copyOf(all);
   }
 
   /** Returns whether it is awaiting approval. */
-  public boolean waits() {
+  public boolean isPending() {
     return answer.isEmpty();
   }
 
   /** Returns whether it was approved, and therefore published. */
   public boolean approved() {
-    return answer.map(Entry::what).filter(PolicyApproved.class::isInstance).isPresent();
+    return answer.map(JournalEntry::what).filter(PolicyApproved.class::isInstance).isPresent();
   }
 
   /** Returns whether it has this version number. */
-  public boolean is(int version) {
+  public boolean hasVersion(int version) {
     return sent.version() == version;
   }
 
   /**
    * Returns a warning if the approver's account shares a name or email address with an author's.
    */
-  public Optional<String> noted(PersonId person, Roster people) {
+  public Optional<String> sharedIdentityWarning(PersonId person, Roster people) {
     List<String> common =
         sent.writers().stream()
             .filter(writer -> !writer.equals(person))
-            .flatMap(writer -> people.common(writer, person).stream())
+            .flatMap(writer -> people.sharedDetails(writer, person).stream())
             .distinct()
             .toList();
     return common.isEmpty()
@@ -70,11 +79,11 @@ public record ProposedVersion(
                 + " are.");
   }
 
-  private ProposedVersion answered(Entry by) {
+  private ProposedVersion answered(JournalEntry by) {
     return new ProposedVersion(sent, entry, Optional.of(by), withdrawal);
   }
 
-  private ProposedVersion withdrawn(Entry by) {
+  private ProposedVersion withdrawn(JournalEntry by) {
     return new ProposedVersion(sent, entry, answer, Optional.of(by));
   }
 }

@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 import org.candour.body.appointment.Appointment;
 import org.candour.body.appointment.Appointments;
 import org.candour.criteria.Value;
-import org.candour.engine.cases.ReferralJudge;
+import org.candour.engine.cases.ReferralValidator;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.Appointed;
-import org.candour.journal.Happening.AppointmentEnded;
-import org.candour.journal.Happening.HowToReach;
-import org.candour.journal.Happening.InvitationAccepted;
-import org.candour.journal.Happening.InvitationWithdrawn;
-import org.candour.journal.Happening.PersonInvited;
-import org.candour.journal.Happening.PersonNamed;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.Appointed;
+import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.journal.JournalEvent.HowToReach;
+import org.candour.journal.JournalEvent.InvitationAccepted;
+import org.candour.journal.JournalEvent.InvitationWithdrawn;
+import org.candour.journal.JournalEvent.PersonInvited;
+import org.candour.journal.JournalEvent.PersonNamed;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -41,9 +41,9 @@ import org.candour.tenancy.PersonId;
 public record Roster(
     Map<PersonId, Value> names,
     Map<PersonId, Value> addresses,
-    Map<PersonId, Reach> reaches,
+    Map<PersonId, ContactDetails> reaches,
     Map<PersonId, InvitedPerson> invited,
-    List<Held> held,
+    List<AppointmentStatus> held,
     List<AccountRequest> accountRequests) {
   public Roster {
     accountRequests = List.copyOf(accountRequests);
@@ -58,23 +58,23 @@ public record Roster(
    * Returns the details that two accounts share, which suggest that one person has both. The
    * service cannot know who owns an account.
    */
-  public List<String> common(PersonId one, PersonId other) {
+  public List<String> sharedDetails(PersonId person, PersonId other) {
     List<String> common = new ArrayList<>();
-    if (same(names, one, other)) {
+    if (same(names, person, other)) {
       common.add("name");
     }
-    if (same(addresses, one, other)) {
+    if (same(addresses, person, other)) {
       common.add("email address");
     }
     return List.copyOf(common);
   }
 
-  private static boolean same(Map<PersonId, Value> all, PersonId one, PersonId other) {
-    Optional<String> said = said(all, one);
-    return said.isPresent() && said.equals(said(all, other));
+  private static boolean same(Map<PersonId, Value> all, PersonId person, PersonId other) {
+    Optional<String> value = normalisedText(all, person);
+    return value.isPresent() && value.equals(normalisedText(all, other));
   }
 
-  private static Optional<String> said(Map<PersonId, Value> all, PersonId person) {
+  private static Optional<String> normalisedText(Map<PersonId, Value> all, PersonId person) {
     return Optional.ofNullable(all.get(person))
         .map(Value::open)
         .filter(Value.Text.class::isInstance)
@@ -83,39 +83,41 @@ public record Roster(
   }
 
   /** Reads the roster from the journal up to an instant. */
-  public static Roster of(List<Entry> journal, Instant asKnownAt) {
+  public static Roster of(List<JournalEntry> journal, Instant asKnownAt) {
     Map<PersonId, Value> names = new HashMap<>();
     Map<PersonId, Value> addresses = new HashMap<>();
-    Map<PersonId, Reach> reaches = new HashMap<>();
+    Map<PersonId, ContactDetails> reaches = new HashMap<>();
     Map<PersonId, InvitedPerson> invited = new HashMap<>();
-    Map<String, Held> held = new LinkedHashMap<>();
+    Map<String, AppointmentStatus> held = new LinkedHashMap<>();
     List<KnownEntry> entries = KnownEntry.upTo(asKnownAt, journal);
     for (KnownEntry known : entries) {
       if (!known.entry().effective()) {
         continue;
       }
-      if (known.what() instanceof PersonNamed it) {
-        Optional.ofNullable(it.answers().get(PersonNamed.NAME))
-            .ifPresent(name -> names.put(it.person(), name));
-        Optional.ofNullable(it.answers().get(PersonNamed.ADDRESS))
-            .ifPresent(address -> addresses.put(it.person(), address));
-      } else if (known.what() instanceof Appointed it) {
-        held.put(it.appointment(), made(known, it));
-      } else if (known.what() instanceof AppointmentEnded it && !known.withdrawn()) {
-        held.computeIfPresent(it.appointment(), (id, before) -> ended(before, known, it));
-      } else if (known.what() instanceof HowToReach it) {
-        reaches.put(it.person(), Reach.of(it.answers()));
-      } else if (known.what() instanceof InvitationAccepted it) {
-        goesOver(names, it);
-        goesOver(addresses, it);
-        goesOver(reaches, it);
-        invite(known, it.invited(), Optional.of(it.person()), invited);
-      } else if (known.what() instanceof PersonInvited it) {
-        invite(known, it.person(), Optional.empty(), invited);
-      } else if (known.what() instanceof InvitationWithdrawn it) {
-        addresses.remove(it.person());
-        reaches.remove(it.person());
-        invite(known, it.person(), Optional.empty(), invited);
+      if (known.what() instanceof PersonNamed personNamed) {
+        Optional.ofNullable(personNamed.answers().get(PersonNamed.NAME))
+            .ifPresent(name -> names.put(personNamed.person(), name));
+        Optional.ofNullable(personNamed.answers().get(PersonNamed.ADDRESS))
+            .ifPresent(address -> addresses.put(personNamed.person(), address));
+      } else if (known.what() instanceof Appointed appointed) {
+        held.put(appointed.appointment(), made(known, appointed));
+      } else if (known.what() instanceof AppointmentEnded appointmentEnded && !known.withdrawn()) {
+        held.computeIfPresent(
+            appointmentEnded.appointment(), (id, before) -> ended(before, known, appointmentEnded));
+      } else if (known.what() instanceof HowToReach howToReach) {
+        reaches.put(howToReach.person(), ContactDetails.of(howToReach.answers()));
+      } else if (known.what() instanceof InvitationAccepted invitationAccepted) {
+        transferToAccount(names, invitationAccepted);
+        transferToAccount(addresses, invitationAccepted);
+        transferToAccount(reaches, invitationAccepted);
+        invite(
+            known, invitationAccepted.invited(), Optional.of(invitationAccepted.person()), invited);
+      } else if (known.what() instanceof PersonInvited personInvited) {
+        invite(known, personInvited.person(), Optional.empty(), invited);
+      } else if (known.what() instanceof InvitationWithdrawn invitationWithdrawn) {
+        addresses.remove(invitationWithdrawn.person());
+        reaches.remove(invitationWithdrawn.person());
+        invite(known, invitationWithdrawn.person(), Optional.empty(), invited);
       }
     }
     // An invitee who has accepted has the same name under both ids, even after it is changed or
@@ -123,13 +125,19 @@ public record Roster(
     invited
         .values()
         .forEach(
-            its -> its.account().map(names::get).ifPresent(name -> names.put(its.person(), name)));
+            invitedPerson ->
+                invitedPerson
+                    .account()
+                    .map(names::get)
+                    .ifPresent(name -> names.put(invitedPerson.person(), name)));
     return new Roster(
         names,
         addresses,
         reaches,
         invited,
-        held.values().stream().flatMap(one -> now(one, invited).stream()).toList(),
+        held.values().stream()
+            .flatMap(appointmentStatus -> resolveInvitation(appointmentStatus, invited).stream())
+            .toList(),
         AccountRequest.in(entries));
   }
 
@@ -146,46 +154,57 @@ public record Roster(
         first,
         (before, same) ->
             known.what() instanceof PersonInvited
-                ? before.again(known.place(), at)
+                ? before.reissued(known.place(), at)
                 : before.ending(account, at));
   }
 
   /** Moves an invitee's details to the account with which they accepted. */
-  private static <T> void goesOver(Map<PersonId, T> all, InvitationAccepted it) {
-    Optional.ofNullable(all.remove(it.invited())).ifPresent(its -> all.put(it.person(), its));
+  private static <T> void transferToAccount(
+      Map<PersonId, T> all, InvitationAccepted invitationAccepted) {
+    Optional.ofNullable(all.remove(invitationAccepted.invited()))
+        .ifPresent(detail -> all.put(invitationAccepted.person(), detail));
   }
 
-  private static Optional<Held> now(Held held, Map<PersonId, InvitedPerson> invited) {
+  private static Optional<AppointmentStatus> resolveInvitation(
+      AppointmentStatus held, Map<PersonId, InvitedPerson> invited) {
     return Optional.ofNullable(invited.get(held.appointment().person()))
-        .map(its -> its.holds(held))
+        .map(invitedPerson -> invitedPerson.resolve(held))
         .orElse(Optional.of(held));
   }
 
-  private static Held made(KnownEntry known, Appointed it) {
-    Map<String, Value> declared = new HashMap<>(it.answers());
-    declared.remove(ReferralJudge.WHY);
-    return new Held(
-        it.appointment(),
+  private static AppointmentStatus made(KnownEntry known, Appointed appointed) {
+    Map<String, Value> declared = new HashMap<>(appointed.answers());
+    declared.remove(ReferralValidator.WHY);
+    return new AppointmentStatus(
+        appointed.appointment(),
         known.place(),
-        new Appointment(it.person(), it.agency(), it.holding(), it.from(), it.until()),
+        new Appointment(
+            appointed.person(),
+            appointed.agency(),
+            appointed.holding(),
+            appointed.from(),
+            appointed.until()),
         declared,
         Optional.empty(),
         known.withdrawn());
   }
 
-  private static Held ended(Held before, KnownEntry known, AppointmentEnded it) {
+  private static AppointmentStatus ended(
+      AppointmentStatus before, KnownEntry known, AppointmentEnded appointmentEnded) {
     Optional<Instant> left =
-        it.atOnce() ? Optional.of(known.entry().stamp().recorded()) : Optional.empty();
-    return new Held(
+        appointmentEnded.atOnce()
+            ? Optional.of(known.entry().stamp().recorded())
+            : Optional.empty();
+    return new AppointmentStatus(
         before.id(),
         before.place(),
-        before.appointment().ending(Optional.of(it.until()), left),
+        before.appointment().withEnd(Optional.of(appointmentEnded.until()), left),
         before.declared(),
-        Optional.of(new Held.Ended(known.place(), it.because())),
+        Optional.of(new AppointmentStatus.Ended(known.place(), appointmentEnded.because())),
         before.withdrawn());
   }
 
-  public Optional<Held> appointment(String id) {
+  public Optional<AppointmentStatus> appointment(String id) {
     return held.stream().filter(h -> h.id().equals(id)).findFirst();
   }
 
@@ -197,7 +216,7 @@ public record Roster(
   /** Returns all people, each under one id. */
   public Set<PersonId> people() {
     return names.keySet().stream()
-        .filter(person -> invitation(person).map(InvitedPerson::waits).orElse(true))
+        .filter(person -> invitation(person).map(InvitedPerson::isPending).orElse(true))
         .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -227,13 +246,13 @@ public record Roster(
    * Resolves a provisional id to the account that accepted the invitation. Other ids are returned
    * unchanged.
    */
-  public PersonId who(PersonId person) {
+  public PersonId resolve(PersonId person) {
     return invitation(person).flatMap(InvitedPerson::account).orElse(person);
   }
 
   /** Returns a person's contact details, which are empty if none were recorded. */
-  public Reach reach(PersonId person) {
-    return reaches.getOrDefault(person, new Reach(Optional.empty(), Optional.empty()));
+  public ContactDetails contactDetails(PersonId person) {
+    return reaches.getOrDefault(person, new ContactDetails(Optional.empty(), Optional.empty()));
   }
 
   /** Returns a person's email address, or empty if it is unknown or erased. */
@@ -246,23 +265,27 @@ public record Roster(
 
   /** Returns the appointments for all dates, without withdrawn or reserved ones. */
   public Appointments appointments() {
-    return appointmentsBut(Optional.empty());
+    return appointmentsExcept(Optional.empty());
   }
 
   /** Like {@link #appointments}, without one appointment that is being validated again. */
-  Appointments appointmentsBut(Optional<String> id) {
-    return new Appointments(standing(id).filter(h -> !h.waits()).map(Held::appointment).toList());
+  Appointments appointmentsExcept(Optional<String> id) {
+    return new Appointments(
+        notWithdrawn(id)
+            .filter(h -> !h.awaitsAcceptance())
+            .map(AppointmentStatus::appointment)
+            .toList());
   }
 
   /**
-   * Like {@link #appointmentsBut}, but includes appointments reserved for invitees, so that their
-   * places are not given to others.
+   * Like {@link #appointmentsExcept}, but includes appointments reserved for invitees, so that
+   * their places are not given to others.
    */
-  Appointments givenBut(Optional<String> id) {
-    return new Appointments(standing(id).map(Held::appointment).toList());
+  Appointments includingReservedExcept(Optional<String> id) {
+    return new Appointments(notWithdrawn(id).map(AppointmentStatus::appointment).toList());
   }
 
-  private Stream<Held> standing(Optional<String> but) {
+  private Stream<AppointmentStatus> notWithdrawn(Optional<String> but) {
     return held.stream().filter(h -> !h.withdrawn() && !but.equals(Optional.of(h.id())));
   }
 

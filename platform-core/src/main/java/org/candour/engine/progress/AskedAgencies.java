@@ -8,13 +8,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.body.Register;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.Happening.StepDone;
-import org.candour.pathway.Guard;
+import org.candour.journal.JournalEvent.StepDone;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard;
 
 /** Determines which agencies owe an individual answer in one review, in id order. */
-public record AskedAgencies(ReviewRecord review, Register register) {
+public record AskedAgencies(ReviewJournalIndex review, Register register) {
 
   /**
    * Returns the agencies that a duty applies to, restricted to those that answered an earlier step
@@ -22,7 +22,7 @@ public record AskedAgencies(ReviewRecord review, Register register) {
    */
   public SortedSet<String> of(Step step, Owner.ByAgency each) {
     SortedSet<String> asked = new TreeSet<>(each.asked(review.involved(), register));
-    List<Guard.After> ways = step.guard().answered();
+    List<StepGuard.After> ways = step.guard().answered();
     if (!ways.isEmpty()) {
       asked.retainAll(
           ways.stream().flatMap(how -> answered(how).stream()).collect(Collectors.toSet()));
@@ -31,15 +31,16 @@ public record AskedAgencies(ReviewRecord review, Register register) {
   }
 
   /** Returns the agencies whose latest answer to a step is one of the guard's outcomes. */
-  private Set<String> answered(Guard.After how) {
+  private Set<String> answered(StepGuard.After how) {
     Set<String> agencies = new HashSet<>();
     for (KnownEntry known : review.of(how.step())) {
-      if (known.what() instanceof StepDone it && it.agency().isPresent()) {
+      if (known.what() instanceof StepDone stepDone && stepDone.agency().isPresent()) {
         boolean so =
-            how.outcomes().isEmpty() || it.answer().filter(how.outcomes()::contains).isPresent();
-        agencies.remove(it.agency().get());
+            how.outcomes().isEmpty()
+                || stepDone.answer().filter(how.outcomes()::contains).isPresent();
+        agencies.remove(stepDone.agency().get());
         if (so) {
-          agencies.add(it.agency().get());
+          agencies.add(stepDone.agency().get());
         }
       }
     }

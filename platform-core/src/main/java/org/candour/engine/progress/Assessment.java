@@ -30,11 +30,11 @@ public record Assessment(
     Instant about,
     Optional<String> reference,
     Facts facts,
-    List<ReviewStanding> reviews,
-    Optional<ReviewStanding> itself,
+    List<ReviewStatus> reviews,
+    Optional<ReviewStatus> itself,
     List<Attention> findings,
     Optional<OpenedByMistake> mistake,
-    List<ToLookAt> toLookAt,
+    List<WorkListItem> toLookAt,
     ActionPlan plan) {
   public Assessment {
     reviews = List.copyOf(reviews);
@@ -48,8 +48,8 @@ public record Assessment(
       Instant about,
       Optional<String> reference,
       Facts facts,
-      List<ReviewStanding> reviews,
-      Optional<ReviewStanding> itself,
+      List<ReviewStatus> reviews,
+      Optional<ReviewStatus> itself,
       List<Attention> findings) {
     this(
         knownAt,
@@ -65,16 +65,16 @@ public record Assessment(
   }
 
   /** Returns a copy for a case opened by mistake: nothing is required, due or flagged. */
-  public Assessment openedBy(OpenedByMistake its) {
+  public Assessment asOpenedByMistake(OpenedByMistake openedByMistake) {
     return new Assessment(
         knownAt,
         about,
         reference,
         facts,
-        reviews.stream().map(r -> r.owedNothing(its.reason())).toList(),
-        itself.map(r -> r.owedNothing(its.reason())),
+        reviews.stream().map(r -> r.withNothingOwed(openedByMistake.reason())).toList(),
+        itself.map(r -> r.withNothingOwed(openedByMistake.reason())),
         List.of(),
-        Optional.of(its),
+        Optional.of(openedByMistake),
         List.of(),
         ActionPlan.none());
   }
@@ -86,8 +86,8 @@ public record Assessment(
         about,
         reference,
         facts,
-        reviews.stream().map(r -> r.owedNothing(why)).toList(),
-        itself.map(r -> r.owedNothing(why)),
+        reviews.stream().map(r -> r.withNothingOwed(why)).toList(),
+        itself.map(r -> r.withNothingOwed(why)),
         List.of(),
         mistake,
         List.of(),
@@ -101,17 +101,17 @@ public record Assessment(
    */
   public boolean concluded() {
     return itself.stream()
-            .flatMap(its -> its.steps().stream())
-            .noneMatch(s -> s.state() == StepStanding.State.OPEN)
-        && reviews.stream().flatMap(r -> r.steps().stream()).allMatch(StepStanding::isDone)
-        && toLookAt.stream().noneMatch(ToLookAt::referral);
+            .flatMap(review -> review.steps().stream())
+            .noneMatch(s -> s.state() == StepStatus.State.OPEN)
+        && reviews.stream().flatMap(r -> r.steps().stream()).allMatch(StepStatus::isDone)
+        && toLookAt.stream().noneMatch(WorkListItem::referral);
   }
 
   /**
    * Returns a copy that includes the facts answered by an act, so that the act's own guards use
    * them.
    */
-  public Assessment knowing(Map<String, Value> more) {
+  public Assessment withFacts(Map<String, Value> more) {
     if (more.isEmpty()) {
       return this;
     }
@@ -147,7 +147,7 @@ public record Assessment(
   }
 
   /** Returns a copy without these steps and their available actions. */
-  public Assessment without(List<Unseen> unseen) {
+  public Assessment without(List<HiddenStep> unseen) {
     return new Assessment(
         knownAt,
         about,
@@ -162,13 +162,13 @@ public record Assessment(
   }
 
   /** The same with each review as it is shown to one reader. */
-  public Assessment showing(UnaryOperator<ReviewStanding> how) {
+  public Assessment redacted(UnaryOperator<ReviewStatus> redaction) {
     return new Assessment(
         knownAt,
         about,
         reference,
         facts,
-        reviews.stream().map(how).toList(),
+        reviews.stream().map(redaction).toList(),
         itself,
         findings,
         mistake,
@@ -177,7 +177,7 @@ public record Assessment(
   }
 
   /** Returns every review, followed by the case itself if it has duties of its own. */
-  public List<ReviewStanding> all() {
+  public List<ReviewStatus> all() {
     return Stream.concat(reviews.stream(), itself.stream()).toList();
   }
 
@@ -188,22 +188,22 @@ public record Assessment(
         about,
         reference,
         Facts.none(),
-        reviews.stream().map(ReviewStanding::withheld).toList(),
+        reviews.stream().map(ReviewStatus::withheld).toList(),
         Optional.empty(),
         List.of());
   }
 
   /** Returns the status of one review, or of the case itself if the id is empty. */
-  public Optional<ReviewStanding> review(String id) {
+  public Optional<ReviewStatus> review(String id) {
     return all().stream().filter(r -> r.review().equals(id)).findFirst();
   }
 
   /** Returns all open deadlines of the case and its reviews, soonest first. */
-  public List<Due> open() {
+  public List<StepDeadline> open() {
     return all().stream()
         .flatMap(r -> r.due().stream())
-        .filter(Due::isOpen)
-        .sorted(Due.SOONEST)
+        .filter(StepDeadline::isOpen)
+        .sorted(StepDeadline.SOONEST)
         .toList();
   }
 
@@ -214,7 +214,7 @@ public record Assessment(
    * @param referral whether it is a referral that started no review, which keeps the case open
    * @param rule the rule that was breached
    */
-  public record ToLookAt(long place, Instant since, boolean referral, Optional<Rule> rule) {}
+  public record WorkListItem(long place, Instant since, boolean referral, Optional<Rule> rule) {}
 
   /** A finding that needs reconsidering, with the sequence number of its entry. */
   public record Attention(long place, Reason reason) {}

@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.body.appointment.Appointments;
-import org.candour.framework.History;
-import org.candour.journal.Entry;
-import org.candour.journal.Subject;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalSubject;
 import org.candour.time.WorkingCalendar;
 
 /**
@@ -17,9 +17,9 @@ import org.candour.time.WorkingCalendar;
  * @param appointments the appointments for all dates
  */
 public record CaseFile(
-    Subject subject,
-    List<Entry> journal,
-    History frameworks,
+    JournalSubject subject,
+    List<JournalEntry> journal,
+    FrameworkHistory frameworks,
     WorkingCalendar calendar,
     Appointments appointments) {
   public CaseFile {
@@ -30,23 +30,23 @@ public record CaseFile(
    * Returns the appointments at an instant, without those already given up. They determine what a
    * user may do or see.
    */
-  public Appointments held(Instant moment) {
+  public Appointments appointmentsAt(Instant moment) {
     return appointments.at(moment);
   }
 
   /** Returns a copy with only these entries. */
-  public CaseFile only(List<Entry> some) {
-    return new CaseFile(subject, some, frameworks, calendar, appointments);
+  public CaseFile withJournal(List<JournalEntry> entries) {
+    return new CaseFile(subject, entries, frameworks, calendar, appointments);
   }
 
   /** Returns a copy with a different calendar. */
-  public CaseFile by(WorkingCalendar other) {
+  public CaseFile withCalendar(WorkingCalendar other) {
     return new CaseFile(subject, journal, frameworks, other, appointments);
   }
 
   /** Returns a copy with an entry appended. */
-  public CaseFile plus(Entry entry) {
-    List<Entry> longer = new ArrayList<>(journal);
+  public CaseFile plus(JournalEntry entry) {
+    List<JournalEntry> longer = new ArrayList<>(journal);
     longer.add(entry);
     return new CaseFile(subject, longer, frameworks, calendar, appointments);
   }

@@ -2,7 +2,7 @@ package org.candour.engine.progress;
 
 import java.time.Instant;
 import org.candour.rule.Reason;
-import org.candour.time.When;
+import org.candour.time.EventTime;
 
 /**
  * The answer assumed when there is no response in time. It is derived from the journal and never
@@ -14,4 +14,5 @@ import org.candour.time.When;
  * @param since the first instant that was too late to answer
  * @param why an explanation, including how the time was calculated
  */
-public record DeemedAnswer(long decided, String outcome, When when, Instant since, Reason why) {}
+public record DeemedAnswer(
+    long decided, String outcome, EventTime when, Instant since, Reason why) {}

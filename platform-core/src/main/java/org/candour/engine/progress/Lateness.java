@@ -5,16 +5,16 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.candour.pathway.Shape;
-import org.candour.time.Before;
-import org.candour.time.Civil;
-import org.candour.time.Including;
+import org.candour.pathway.TimeLimitShape;
+import org.candour.time.BackwardLimit;
+import org.candour.time.DeadlineCalculation;
+import org.candour.time.EventTime;
+import org.candour.time.InclusiveLimit;
 import org.candour.time.Limit;
-import org.candour.time.NotCounting;
+import org.candour.time.LimitExcludingMonths;
+import org.candour.time.LondonTime;
 import org.candour.time.OfficeDaysCount;
-import org.candour.time.Reckoning;
 import org.candour.time.UntilTime;
-import org.candour.time.When;
 import org.candour.time.WorkingCalendar;
 import org.candour.time.WorkingDays;
 
@@ -29,45 +29,50 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
   private static final int MOST_HOURS = 72;
 
   /** Describes the lateness at this time, such as "1 working day". Empty if it is not late. */
-  public Optional<String> at(When when) {
+  public Optional<String> at(EventTime when) {
     if (when.start().isBefore(tooLateFrom)) {
       return Optional.empty();
     }
-    LocalDate last = Civil.dayOf(tooLateFrom.minus(1, ChronoUnit.MICROS));
+    LocalDate last = LondonTime.dayOf(tooLateFrom.minus(1, ChronoUnit.MICROS));
     long hours = Duration.between(tooLateFrom, when.start()).toHours();
-    if (unit.filter(Limit::toTheMoment).isPresent() && !when.dayOnly() && hours < MOST_HOURS) {
+    if (unit.filter(Limit::endsAtExactTime).isPresent() && !when.dayOnly() && hours < MOST_HOURS) {
       return Optional.of(words(hours, "hour"));
     }
     return Optional.of(
-        unit.filter(Lateness::working).isPresent()
-            ? words(worked(last, when.day(), calendar), "working day")
+        unit.filter(Lateness::countsWorkingDays).isPresent()
+            ? words(workingDaysBetween(last, when.day(), calendar), "working day")
             : words(ChronoUnit.DAYS.between(last, when.day()), "day"));
   }
 
   /** Returns the unit that a limit shape counts in, if it has a single one. */
-  public static Optional<Limit> unit(Shape shape) {
-    if (shape instanceof Shape.Within within) {
+  public static Optional<Limit> unit(TimeLimitShape shape) {
+    if (shape instanceof TimeLimitShape.Within within) {
       return Optional.of(within.limit());
     }
-    if (shape instanceof Shape.Between between) {
+    if (shape instanceof TimeLimitShape.Between between) {
       return Optional.of(between.window().closes());
     }
-    if (shape instanceof Shape.Ahead ahead) {
+    if (shape instanceof TimeLimitShape.Ahead ahead) {
       return Optional.of(ahead.gap().gap());
     }
-    return shape instanceof Shape.Earliest earliest
-            && earliest.of().stream().map(its -> working(its.limit())).distinct().count() == 1
+    return shape instanceof TimeLimitShape.Earliest earliest
+            && earliest.of().stream()
+                    .map(within -> countsWorkingDays(within.limit()))
+                    .distinct()
+                    .count()
+                == 1
         ? Optional.of(earliest.of().get(0).limit())
         : Optional.empty();
   }
 
-  private static boolean working(Limit limit) {
+  private static boolean countsWorkingDays(Limit limit) {
     return limit instanceof WorkingDays
         || limit instanceof OfficeDaysCount
-        || (limit instanceof Before before && working(before.gap()))
-        || (limit instanceof NotCounting left && working(left.of()))
-        || (limit instanceof Including its && working(its.of()))
-        || (limit instanceof UntilTime its && working(its.of()));
+        || (limit instanceof BackwardLimit before && countsWorkingDays(before.gap()))
+        || (limit instanceof LimitExcludingMonths left && countsWorkingDays(left.of()))
+        || (limit instanceof InclusiveLimit inclusiveLimit
+            && countsWorkingDays(inclusiveLimit.of()))
+        || (limit instanceof UntilTime untilTime && countsWorkingDays(untilTime.of()));
   }
 
   /**
@@ -76,15 +81,23 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
    *
    * @param due the due date, including any extension
    */
-  static Optional<String> dayOf(Reckoning its, LocalDate due, LocalDate today) {
-    Limit limit = its.limit() instanceof Including including ? including.of() : its.limit();
-    boolean working = working(limit);
-    long left = between(today, due, working, its.calendar());
+  static Optional<String> dayOf(
+      DeadlineCalculation deadlineCalculation, LocalDate due, LocalDate today) {
+    Limit limit =
+        deadlineCalculation.limit() instanceof InclusiveLimit including
+            ? including.of()
+            : deadlineCalculation.limit();
+    boolean working = countsWorkingDays(limit);
+    long left = between(today, due, working, deadlineCalculation.calendar());
     long all =
-        limit instanceof WorkingDays days && due.equals(its.day())
+        limit instanceof WorkingDays days && due.equals(deadlineCalculation.day())
             ? days.count()
-            : between(its.anchor().day(), due, working, its.calendar());
-    return limit.toTheMoment() || limit instanceof Before || left > all || today.isAfter(due)
+            : between(
+                deadlineCalculation.anchor().day(), due, working, deadlineCalculation.calendar());
+    return limit.endsAtExactTime()
+            || limit instanceof BackwardLimit
+            || left > all
+            || today.isAfter(due)
         ? Optional.empty()
         : Optional.of("Day " + (all - left) + " of " + words(all, working ? "working day" : "day"));
   }
@@ -92,13 +105,14 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
   private static long between(
       LocalDate from, LocalDate until, boolean working, WorkingCalendar calendar) {
     return working
-        ? worked(from, until, calendar)
+        ? workingDaysBetween(from, until, calendar)
         : Math.max(0, ChronoUnit.DAYS.between(from, until));
   }
 
-  private static long worked(LocalDate last, LocalDate until, WorkingCalendar calendar) {
+  private static long workingDaysBetween(
+      LocalDate last, LocalDate until, WorkingCalendar calendar) {
     return last.isBefore(until)
-        ? last.plusDays(1).datesUntil(until.plusDays(1)).filter(calendar::works).count()
+        ? last.plusDays(1).datesUntil(until.plusDays(1)).filter(calendar::isWorkingDay).count()
         : 0;
   }
 

@@ -4,31 +4,31 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.candour.engine.progress.StepStanding.State;
-import org.candour.pathway.Anchor;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.pathway.DeadlineAnchor;
 import org.candour.pathway.ReviewType;
-import org.candour.pathway.Shape;
 import org.candour.pathway.Step;
 import org.candour.pathway.TimeLimit;
-import org.candour.time.At;
-import org.candour.time.Reckoning;
-import org.candour.time.When;
+import org.candour.pathway.TimeLimitShape;
+import org.candour.time.AtInstant;
+import org.candour.time.DeadlineCalculation;
+import org.candour.time.EventTime;
 import org.candour.time.WorkingCalendar;
 
 /**
  * Applies lead times ("at least this long before") in the forward direction: the earliest date of a
  * step, given what must precede it.
  */
-record LeadTime(ReviewType type, Function<String, StepStanding> steps, WorkingCalendar calendar) {
+record LeadTime(ReviewType type, Function<String, StepStatus> steps, WorkingCalendar calendar) {
 
   /** The earliest date of a step, derived from another step's limit. */
-  record Opening(TimeLimit limit, Reckoning opens, String says, long place) {}
+  record EarliestDate(TimeLimit limit, DeadlineCalculation opens, String says, long place) {}
 
   /**
    * Returns the earliest-date constraints on a step. Steps that are not required in this case
    * impose none.
    */
-  List<Opening> of(String step, Instant about) {
+  List<EarliestDate> of(String step, Instant about) {
     return type.aheadOf(step).stream()
         .distinct()
         .filter(first -> steps.apply(first.id()).state() != State.NOT_ASKED)
@@ -37,35 +37,39 @@ record LeadTime(ReviewType type, Function<String, StepStanding> steps, WorkingCa
   }
 
   /** Returns the limits counted back from later steps, once those have a planned date. */
-  List<TimeLimit> countedBack(String step, ReviewRecord review) {
-    return type.countedBack(step).stream()
+  List<TimeLimit> countedBack(String step, ReviewJournalIndex review) {
+    return type.impliedLimits(step).stream()
         .filter(
             limit ->
-                ((Shape.Ahead) limit.shape()).anchor() instanceof Anchor.StepPlanned its
-                    && review.planned(its.step()).isPresent())
+                ((TimeLimitShape.Ahead) limit.shape()).anchor()
+                        instanceof DeadlineAnchor.StepPlanned stepPlanned
+                    && review.planned(stepPlanned.step()).isPresent())
         .toList();
   }
 
-  private Stream<Opening> of(Step first, String step, Instant about) {
+  private Stream<EarliestDate> of(Step first, String step, Instant about) {
     return first.limits().stream()
-        .filter(limit -> limit.shape() instanceof Shape.Ahead its && isFor(its.anchor(), step))
+        .filter(
+            limit ->
+                limit.shape() instanceof TimeLimitShape.Ahead ahead && isFor(ahead.anchor(), step))
         .map(limit -> opening(first, limit, about));
   }
 
-  private static boolean isFor(Anchor anchor, String step) {
-    return anchor instanceof Anchor.StepPlanned planned && planned.step().equals(step);
+  private static boolean isFor(DeadlineAnchor anchor, String step) {
+    return anchor instanceof DeadlineAnchor.StepPlanned planned && planned.step().equals(step);
   }
 
   /** Until the earlier step is done, count from today, which is the soonest it can be done. */
-  private Opening opening(Step first, TimeLimit limit, Instant about) {
-    StepStanding standing = steps.apply(first.id());
-    When from = standing.met().orElse(new At(about));
-    Reckoning opens = ((Shape.Ahead) limit.shape()).gap().gap().from(from, calendar);
+  private EarliestDate opening(Step first, TimeLimit limit, Instant about) {
+    StepStatus standing = steps.apply(first.id());
+    EventTime from = standing.met().orElse(new AtInstant(about));
+    DeadlineCalculation opens =
+        ((TimeLimitShape.Ahead) limit.shape()).gap().gap().from(from, calendar);
     String counted =
         standing.met().isPresent()
             ? ". Counted from: “" + first.name() + "”."
             : ". Counted from today, because “" + first.name() + "” has not been recorded.";
-    return new Opening(
+    return new EarliestDate(
         limit, opens, "Not before " + opens.words() + counted, standing.place().orElse(0L));
   }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.candour.form.Ask;
+import org.candour.form.PathwayQuestion;
 import org.candour.rule.Reason;
 
 /**
@@ -19,7 +19,7 @@ public record Offer(
     String label,
     List<Reason> refused,
     List<Choice> options,
-    List<Ask> asks) {
+    List<PathwayQuestion> asks) {
   public Offer {
     refused = List.copyOf(refused);
     options = List.copyOf(options);

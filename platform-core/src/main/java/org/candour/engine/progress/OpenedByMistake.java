@@ -1,9 +1,9 @@
 package org.candour.engine.progress;
 
 import java.util.Optional;
-import org.candour.journal.Happening.CaseSetAside;
+import org.candour.journal.JournalEvent.CaseSetAside;
 import org.candour.rule.Reason;
-import org.candour.time.When;
+import org.candour.time.EventTime;
 
 /**
  * Marks a case as opened by mistake. It stays in the audit trail, but nothing is owed in it.
@@ -11,12 +11,12 @@ import org.candour.time.When;
  * @param place the sequence number of the entry; withdrawing that entry reverses it
  * @param instead the reference of the correct case, if this one is a duplicate
  */
-public record OpenedByMistake(long place, When when, Optional<String> instead) {
+public record OpenedByMistake(long place, EventTime when, Optional<String> instead) {
 
   /** Reads the marker from the journal. Empty if there is none or it was withdrawn. */
-  public static Optional<OpenedByMistake> in(CaseRecord record) {
+  public static Optional<OpenedByMistake> in(CaseJournalIndex record) {
     return record.all().stream()
-        .filter(known -> known.stands() && known.what() instanceof CaseSetAside)
+        .filter(known -> known.isActive() && known.what() instanceof CaseSetAside)
         .reduce((first, second) -> second)
         .map(
             known ->
@@ -32,7 +32,7 @@ public record OpenedByMistake(long place, When when, Optional<String> instead) {
                 + when.words()
                 + ", because it was opened by mistake."
                 + instead.map(other -> " The case is " + other + ".").orElse(""))
-        .toMend(
+        .withRemedy(
             instead
                 .map(other -> "Record it in case " + other + ".")
                 .orElse(

@@ -10,45 +10,49 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.Arrived;
-import org.candour.journal.Happening.ChairTaken;
-import org.candour.journal.Happening.Erasure;
-import org.candour.journal.Happening.ItemListed;
-import org.candour.journal.Happening.MeetingCalled;
-import org.candour.journal.Happening.MeetingCalledOff;
-import org.candour.journal.Happening.MeetingFileAttached;
-import org.candour.journal.Happening.MeetingLinked;
-import org.candour.journal.Happening.MeetingMoved;
-import org.candour.journal.Happening.MinutesAnswered;
-import org.candour.journal.Happening.MinutesSent;
-import org.candour.journal.Happening.OfRecord;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Arrived;
+import org.candour.journal.JournalEvent.ChairTaken;
+import org.candour.journal.JournalEvent.Erasure;
+import org.candour.journal.JournalEvent.ItemListed;
+import org.candour.journal.JournalEvent.MeetingCalled;
+import org.candour.journal.JournalEvent.MeetingCalledOff;
+import org.candour.journal.JournalEvent.MeetingFileAttached;
+import org.candour.journal.JournalEvent.MeetingLinked;
+import org.candour.journal.JournalEvent.MeetingMoved;
+import org.candour.journal.JournalEvent.MinutesAnswered;
+import org.candour.journal.JournalEvent.MinutesSent;
+import org.candour.journal.JournalEvent.OfRecord;
 
 /** Groups a body's journal by meeting, for retention. */
 public final class MeetingRecords {
   private MeetingRecords() {}
 
   /** Returns each meeting's entries in order, including corrections and erasures of them. */
-  public static Map<String, List<Entry>> in(List<Entry> journal) {
-    Map<String, List<Entry>> all = new LinkedHashMap<>();
+  public static Map<String, List<JournalEntry>> in(List<JournalEntry> journal) {
+    Map<String, List<JournalEntry>> all = new LinkedHashMap<>();
     Map<Long, String> byPlace = new HashMap<>();
-    for (Entry entry : journal) {
+    for (JournalEntry entry : journal) {
       meeting(entry.what())
-          .or(() -> RetentionStanding.about(entry.what()).map(byPlace::get))
+          .or(() -> RetentionStatus.targetEntry(entry.what()).map(byPlace::get))
           .ifPresent(
               meeting -> {
                 byPlace.put(entry.place(), meeting);
-                all.computeIfAbsent(meeting, its -> new ArrayList<>()).add(entry);
+                all.computeIfAbsent(meeting, meetingId -> new ArrayList<>()).add(entry);
               });
     }
     return all;
   }
 
   /** Returns a meeting's item ids, which are the keys of its minutes' notes about cases. */
-  public static Set<String> items(List<Entry> entries) {
+  public static Set<String> items(List<JournalEntry> entries) {
     return entries.stream()
-        .flatMap(e -> e.what() instanceof ItemListed it ? Stream.of(it.item()) : Stream.empty())
+        .flatMap(
+            e ->
+                e.what() instanceof ItemListed itemListed
+                    ? Stream.of(itemListed.item())
+                    : Stream.empty())
         .collect(Collectors.toSet());
   }
 
@@ -60,15 +64,15 @@ public final class MeetingRecords {
    *
    * @param entries the journal, or the entries of the value's meeting
    */
-  public static Set<String> casesOf(Erasure value, List<Entry> entries) {
-    Happening event =
+  public static Set<String> casesOf(Erasure value, List<JournalEntry> entries) {
+    JournalEvent event =
         entries.stream()
             .filter(entry -> entry.place() == value.place())
-            .map(Entry::what)
+            .map(JournalEntry::what)
             .findFirst()
             .orElse(null);
     Set<String> cases = new TreeSet<>();
-    for (Entry entry : entries) {
+    for (JournalEntry entry : entries) {
       if (entry.what() instanceof ItemListed item
           && ((event instanceof MinutesSent && item.item().equals(value.field()))
               || (event instanceof MinutesAnswered comment
@@ -79,37 +83,37 @@ public final class MeetingRecords {
     return cases;
   }
 
-  private static Optional<String> meeting(Happening what) {
-    if (what instanceof MeetingCalled it) {
-      return Optional.of(it.meeting());
+  private static Optional<String> meeting(JournalEvent event) {
+    if (event instanceof MeetingCalled meetingCalled) {
+      return Optional.of(meetingCalled.meeting());
     }
-    if (what instanceof MeetingMoved it) {
-      return Optional.of(it.meeting());
+    if (event instanceof MeetingMoved meetingMoved) {
+      return Optional.of(meetingMoved.meeting());
     }
-    if (what instanceof MeetingCalledOff it) {
-      return Optional.of(it.meeting());
+    if (event instanceof MeetingCalledOff meetingCalledOff) {
+      return Optional.of(meetingCalledOff.meeting());
     }
-    if (what instanceof MeetingLinked it) {
-      return Optional.of(it.meeting());
+    if (event instanceof MeetingLinked meetingLinked) {
+      return Optional.of(meetingLinked.meeting());
     }
-    if (what instanceof MeetingFileAttached it) {
-      return Optional.of(it.meeting());
+    if (event instanceof MeetingFileAttached meetingFileAttached) {
+      return Optional.of(meetingFileAttached.meeting());
     }
-    if (what instanceof MinutesSent it) {
-      return Optional.of(it.meeting());
+    if (event instanceof MinutesSent minutesSent) {
+      return Optional.of(minutesSent.meeting());
     }
-    if (what instanceof MinutesAnswered it) {
-      return Optional.of(it.meeting());
+    if (event instanceof MinutesAnswered minutesAnswered) {
+      return Optional.of(minutesAnswered.meeting());
     }
-    if (what instanceof ItemListed it) {
-      return Optional.of(it.meeting());
+    if (event instanceof ItemListed itemListed) {
+      return Optional.of(itemListed.meeting());
     }
-    if (what instanceof Arrived it) {
-      return Optional.of(it.meeting());
+    if (event instanceof Arrived arrived) {
+      return Optional.of(arrived.meeting());
     }
-    if (what instanceof ChairTaken it) {
-      return Optional.of(it.meeting());
+    if (event instanceof ChairTaken chairTaken) {
+      return Optional.of(chairTaken.meeting());
     }
-    return what instanceof OfRecord it ? it.meeting() : Optional.empty();
+    return event instanceof OfRecord ofRecord ? ofRecord.meeting() : Optional.empty();
   }
 }

@@ -5,12 +5,12 @@ import java.util.Map;
 import org.candour.criteria.Value;
 import org.candour.form.Field;
 import org.candour.framework.Framework;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.DecisionMade;
-import org.candour.journal.Happening.DisagreementSettled;
-import org.candour.journal.Happening.EndorsementGiven;
-import org.candour.journal.Happening.ReviewOpened;
-import org.candour.journal.Happening.StepDone;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.DecisionMade;
+import org.candour.journal.JournalEvent.DisagreementSettled;
+import org.candour.journal.JournalEvent.EndorsementGiven;
+import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.journal.JournalEvent.StepDone;
 
 /**
  * Extracts the case facts from an entry's answers. A question with the same id as a fact sets that
@@ -20,14 +20,15 @@ public final class FactsAnswered {
   private FactsAnswered() {}
 
   /** Returns the facts by id. Answers that are not valid for the fact's own field are left out. */
-  public static Map<String, Value> in(Happening what, Framework framework) {
+  public static Map<String, Value> in(JournalEvent event, Framework framework) {
     Map<String, Value> facts = new HashMap<>();
-    if (asks(what)) {
-      what.answers()
+    if (asks(event)) {
+      event
+          .answers()
           .forEach(
               (id, value) -> {
                 Field field = framework.facts().get(id);
-                if (field != null && field.wrongWith(value).isEmpty()) {
+                if (field != null && field.validate(value).isEmpty()) {
                   facts.put(id, value);
                 }
               });
@@ -35,11 +36,11 @@ public final class FactsAnswered {
     return facts;
   }
 
-  private static boolean asks(Happening what) {
-    return what instanceof ReviewOpened
-        || what instanceof StepDone
-        || what instanceof DecisionMade
-        || what instanceof DisagreementSettled
-        || what instanceof EndorsementGiven;
+  private static boolean asks(JournalEvent event) {
+    return event instanceof ReviewOpened
+        || event instanceof StepDone
+        || event instanceof DecisionMade
+        || event instanceof DisagreementSettled
+        || event instanceof EndorsementGiven;
   }
 }

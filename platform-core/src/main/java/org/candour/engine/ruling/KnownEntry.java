@@ -7,24 +7,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.criteria.Value;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.Corrected;
-import org.candour.journal.Happening.RecordAnswered;
-import org.candour.journal.Mark;
-import org.candour.time.When;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.RecordAnswered;
+import org.candour.time.EventTime;
 
 /** An entry with later corrections applied. The stored entry itself remains as it was validated. */
 public record KnownEntry(
-    Entry entry, Happening what, When happened, boolean withdrawn, boolean confirmed) {
+    JournalEntry entry,
+    JournalEvent what,
+    EventTime happened,
+    boolean withdrawn,
+    boolean confirmed) {
   /**
    * Returns the entries recorded up to an instant, in order, each with the corrections made by
    * then.
    */
-  public static List<KnownEntry> upTo(Instant knownAt, List<Entry> journal) {
+  public static List<KnownEntry> upTo(Instant knownAt, List<JournalEntry> journal) {
     List<KnownEntry> known = new ArrayList<>();
     Map<Long, Integer> at = new HashMap<>();
-    for (Entry entry : journal) {
+    for (JournalEntry entry : journal) {
       if (entry.stamp().recorded().isAfter(knownAt)) {
         break;
       }
@@ -35,9 +39,11 @@ public record KnownEntry(
         if (index != null) {
           known.set(index, known.get(index).corrected(correction));
           confirmedBy(known.get(index))
-              .filter(its -> known.get(index).withdrawn())
+              .filter(confirmedPlace -> known.get(index).withdrawn())
               .map(at::get)
-              .ifPresent(its -> known.set(its, known.get(its).confirmed(false)));
+              .ifPresent(
+                  confirmedIndex ->
+                      known.set(confirmedIndex, known.get(confirmedIndex).confirmed(false)));
         }
       } else {
         confirmedBy(known.get(known.size() - 1))
@@ -50,9 +56,9 @@ public record KnownEntry(
 
   /** Returns the sequence number of the entry that this one confirms, if any. */
   private static Optional<Long> confirmedBy(KnownEntry known) {
-    return known.what() instanceof RecordAnswered it
-            && it.answer() == RecordAnswered.Answer.CONFIRMED
-        ? Optional.of(it.place())
+    return known.what() instanceof RecordAnswered recordAnswered
+            && recordAnswered.answer() == RecordAnswered.Answer.CONFIRMED
+        ? Optional.of(recordAnswered.place())
         : Optional.empty();
   }
 
@@ -66,7 +72,7 @@ public record KnownEntry(
     }
     if (by.field().equals(Corrected.HAPPENED)) {
       Value value = by.answers().get(Corrected.HAPPENED);
-      When when = value == null ? happened : value.moment().orElse(happened);
+      EventTime when = value == null ? happened : value.moment().orElse(happened);
       return new KnownEntry(entry, what, when, withdrawn, confirmed);
     }
     Value value = by.answers().get(by.field());
@@ -74,14 +80,14 @@ public record KnownEntry(
     if (value != null) {
       answers.put(by.field(), value);
     }
-    return new KnownEntry(entry, what.answering(answers), happened, withdrawn, confirmed);
+    return new KnownEntry(entry, what.withAnswers(answers), happened, withdrawn, confirmed);
   }
 
   /**
    * Returns whether the entry has effect and has not been withdrawn. Accepted acts and compliant
    * reports have effect.
    */
-  public boolean stands() {
+  public boolean isActive() {
     return hasEffect() && !withdrawn;
   }
 
@@ -91,10 +97,10 @@ public record KnownEntry(
   }
 
   /** Returns whether the entry lacks only a confirmation, and breaches no rule. */
-  public boolean waits() {
+  public boolean awaitsConfirmation() {
     return !hasEffect()
         && !withdrawn
-        && entry.verdict().marks().stream().noneMatch(m -> m.kind() == Mark.Kind.BREACH);
+        && entry.verdict().marks().stream().noneMatch(m -> m.kind() == EntryFlag.Kind.BREACH);
   }
 
   public long place() {

@@ -17,53 +17,64 @@ public record Prohibitions(ReviewType type, Facts facts) {
   /** Returns every prohibition that applies, including those not tied to a step. */
   public List<Reason> all() {
     return type.prohibits().stream()
-        .filter(its -> answer(its) == Answer.YES)
-        .map(its -> Reason.of(its.rule(), its.name() + ": this may not be done in this review."))
+        .filter(prohibition -> answer(prohibition) == Answer.YES)
+        .map(
+            prohibition ->
+                Reason.of(
+                    prohibition.rule(),
+                    prohibition.name() + ": this may not be done in this review."))
         .toList();
   }
 
   /** Returns the reasons why a step, or one of its outcomes, is prohibited. */
   public List<Reason> against(Step step, Optional<String> outcome) {
     return on(step, outcome)
-        .filter(its -> answer(its) == Answer.YES)
+        .filter(prohibition -> answer(prohibition) == Answer.YES)
         .map(
-            its ->
+            prohibition ->
                 Reason.of(
-                        its.rule(),
+                        prohibition.rule(),
                         "step",
-                        "“" + step.name() + "” may not be done in this review: " + its.name() + ".")
-                    .toMend("Leave it. If a fact it turns on is wrong, correct that fact first."))
+                        "“"
+                            + step.name()
+                            + "” may not be done in this review: "
+                            + prohibition.name()
+                            + ".")
+                    .withRemedy(
+                        "Leave it. If a fact it turns on is wrong, correct that fact first."))
         .toList();
   }
 
   /** Returns what must be known before a step, or one of its outcomes, is allowed. */
   public List<Reason> notKnown(Step step, Optional<String> outcome) {
     return on(step, outcome)
-        .filter(its -> answer(its) == Answer.NOT_KNOWN)
+        .filter(prohibition -> answer(prohibition) == Answer.NOT_KNOWN)
         .map(
-            its ->
+            prohibition ->
                 Reason.of(
-                        its.rule(),
+                        prohibition.rule(),
                         "Whether “"
                             + step.name()
                             + "” may be done depends on something not known yet: "
-                            + because(its)
+                            + because(prohibition)
                             + ".")
-                    .toMend("Record what is known about it in the facts of the case."))
+                    .withRemedy("Record what is known about it in the facts of the case."))
         .toList();
   }
 
   private Stream<Prohibition> on(Step step, Optional<String> outcome) {
     return type.prohibits().stream()
-        .filter(its -> its.moves().stream().anyMatch(move -> move.is(step.id(), outcome)));
+        .filter(
+            prohibition ->
+                prohibition.moves().stream().anyMatch(move -> move.is(step.id(), outcome)));
   }
 
-  private Answer answer(Prohibition its) {
-    return its.onlyWhen().map(c -> c.judge(facts).answer()).orElse(Answer.YES);
+  private Answer answer(Prohibition prohibition) {
+    return prohibition.onlyWhen().map(c -> c.evaluate(facts).answer()).orElse(Answer.YES);
   }
 
-  private String because(Prohibition its) {
-    Finding finding = its.onlyWhen().orElseThrow().judge(facts);
+  private String because(Prohibition prohibition) {
+    Finding finding = prohibition.onlyWhen().orElseThrow().evaluate(facts);
     return String.join("; ", finding.because(Answer.NOT_KNOWN));
   }
 }

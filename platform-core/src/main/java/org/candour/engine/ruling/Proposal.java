@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.body.Actor;
-import org.candour.journal.Basis;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.time.At;
-import org.candour.time.When;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.time.AtInstant;
+import org.candour.time.EventTime;
 
 /**
  * A request to append events to a journal.
@@ -19,7 +19,12 @@ import org.candour.time.When;
  * @param why the reason given for overriding a rule that requires one
  */
 public record Proposal(
-    List<Happening> what, When happened, Instant now, Actor by, Basis basis, Optional<String> why) {
+    List<JournalEvent> what,
+    EventTime happened,
+    Instant now,
+    Actor by,
+    EntryBasis basis,
+    Optional<String> why) {
   public Proposal {
     what = List.copyOf(what);
   }
@@ -28,12 +33,12 @@ public record Proposal(
    * Returns a copy recorded no earlier than the journal's last entry, so that recording times never
    * go backwards within a chain. An event time of "now" moves with it.
    */
-  public Proposal notBefore(List<Entry> journal) {
+  public Proposal notBefore(List<JournalEntry> journal) {
     if (journal.isEmpty() || !journal.get(journal.size() - 1).stamp().recorded().isAfter(now)) {
       return this;
     }
     Instant recorded = journal.get(journal.size() - 1).stamp().recorded();
-    When then = happened.equals(new At(now)) ? new At(recorded) : happened;
+    EventTime then = happened.equals(new AtInstant(now)) ? new AtInstant(recorded) : happened;
     return new Proposal(what, then, recorded, by, basis, why);
   }
 }

@@ -1,7 +1,7 @@
 package org.candour.engine.ruling;
 
 import java.util.List;
-import org.candour.journal.Entry;
+import org.candour.journal.JournalEntry;
 import org.candour.rule.Reason;
 
 /**
@@ -10,7 +10,7 @@ import org.candour.rule.Reason;
  */
 public sealed interface Ruling {
   /** The proposal is accepted, and these validated entries must be appended unchanged. */
-  record Admitted(List<Entry> entries) implements Ruling {
+  record Admitted(List<JournalEntry> entries) implements Ruling {
     public Admitted {
       entries = List.copyOf(entries);
     }

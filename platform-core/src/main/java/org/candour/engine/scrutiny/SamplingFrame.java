@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.engine.involved.AccessRecord;
 import org.candour.engine.progress.CaseFile;
-import org.candour.journal.Entry;
+import org.candour.journal.JournalEntry;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /**
  * The population of a sample: cases whose first referral was received within these dates
@@ -23,14 +23,14 @@ public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> conce
    * Returns whether a case is in the population for a person, as known at an instant. A case in
    * which they have a conflict of interest is not.
    */
-  public boolean holds(CaseFile caseFile, PersonId person, Instant known) {
-    CaseFile then = caseFile.only(upTo(caseFile.journal(), known));
+  public boolean includes(CaseFile caseFile, PersonId person, Instant known) {
+    CaseFile then = caseFile.withJournal(upTo(caseFile.journal(), known));
     return !then.journal().isEmpty()
         && !AccessRecord.of(then.journal()).excluded().containsKey(person)
-        && holds(new Figures(then, known).all());
+        && includes(new ReviewFiguresCalculator(then, known).all());
   }
 
-  private boolean holds(List<ReviewFigures> reviews) {
+  private boolean includes(List<ReviewFigures> reviews) {
     return !reviews.isEmpty()
         && covers(reviews.get(0).received())
         && reviews.stream().anyMatch(r -> concept.map(r.concept()::equals).orElse(true));
@@ -40,16 +40,16 @@ public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> conce
     return !day.isBefore(from) && !day.isAfter(to);
   }
 
-  private static List<Entry> upTo(List<Entry> journal, Instant known) {
+  private static List<JournalEntry> upTo(List<JournalEntry> journal, Instant known) {
     return journal.stream().filter(e -> !e.stamp().recorded().isAfter(known)).toList();
   }
 
   /** Returns a phrase to follow a number: "cases referred from ... to ...". */
   public String words() {
     return "cases referred from "
-        + Civil.words(from)
+        + LondonTime.format(from)
         + " to "
-        + Civil.words(to)
+        + LondonTime.format(to)
         + concept.map(c -> " that have a review of the kind “" + c + "”").orElse("");
   }
 }

@@ -28,21 +28,22 @@ public record ChairRules(Constitution constitution, Chair chair) {
     return new ChairRules(constitution, body.chair().chair(facts, day, register, sitting.aside()));
   }
 
-  public boolean asked() {
+  public boolean isSet() {
     return chair.state() != Chair.State.NOT_SET;
   }
 
   /** Returns the participants in this item who may chair it. */
-  public List<PersonId> may(Sitting sitting) {
+  public List<PersonId> eligibleChairs(Sitting sitting) {
     return sitting.present().stream()
-        .filter(one -> mayChair(one, sitting))
+        .filter(attendee -> mayChair(attendee, sitting))
         .map(Attendee::person)
         .distinct()
         .toList();
   }
 
-  private boolean mayChair(Attendee one, Sitting sitting) {
-    return chair.allows(one, sitting.present()) || chair.mayBeChosen(one, sitting.present());
+  private boolean mayChair(Attendee attendee, Sitting sitting) {
+    return chair.allows(attendee, sitting.present())
+        || chair.mayBeChosen(attendee, sitting.present());
   }
 
   /** Describes who chairs, adding that the members must choose if no eligible chair is present. */
@@ -58,21 +59,23 @@ public record ChairRules(Constitution constitution, Chair chair) {
    */
   public Optional<String> chosen(Sitting sitting) {
     return sitting.chairing().stream()
-        .filter(one -> chair.mayBeChosen(one, sitting.present()))
+        .filter(attendee -> chair.mayBeChosen(attendee, sitting.present()))
         .findFirst()
-        .map(one -> chosen(one, chair.standsAside(sitting.aside())));
+        .map(attendee -> chosen(attendee, chair.standsAside(sitting.aside())));
   }
 
-  private String chosen(Attendee one, boolean aside) {
+  private String chosen(Attendee attendee, boolean aside) {
     return (aside ? "The chair had an interest in this item. The " : "The chair was away. The ")
         + constitution.body().name()
         + " chose "
-        + said(one)
+        + describeAttendee(attendee)
         + (aside ? " to chair it." : " to chair this meeting.");
   }
 
-  private static String said(Attendee one) {
-    return one.shownAs().startsWith("A ") ? Sentence.within(one.shownAs()) : "the " + one.shownAs();
+  private static String describeAttendee(Attendee attendee) {
+    return attendee.shownAs().startsWith("A ")
+        ? Sentence.uncapitalise(attendee.shownAs())
+        : "the " + attendee.shownAs();
   }
 
   /**
@@ -80,24 +83,24 @@ public record ChairRules(Constitution constitution, Chair chair) {
    * interest disqualifies them.
    */
   public Optional<Reason> against(Sitting sitting) {
-    if (!asked()) {
+    if (!isSet()) {
       return Optional.empty();
     }
     List<Attendee> chairing = sitting.chairing();
     if (chairing.isEmpty()) {
-      return Optional.of(nobody(sitting.chair().isPresent()));
+      return Optional.of(noChair(sitting.chair().isPresent()));
     }
     if (chosen(sitting).isEmpty() && chairing.stream().anyMatch(chair::mayStay)) {
-      return Optional.of(stays());
+      return Optional.of(termExpired());
     }
-    return chairing.stream().anyMatch(one -> mayChair(one, sitting))
+    return chairing.stream().anyMatch(attendee -> mayChair(attendee, sitting))
         ? Optional.empty()
         : chair
             .refusal(chairing.get(0))
             .map(says -> reason(says, "Record who is in the chair now."));
   }
 
-  private Reason nobody(boolean aside) {
+  private Reason noChair(boolean aside) {
     return aside
         ? reason(
             "Whoever is in the chair has an interest in this item, so they do not chair it. "
@@ -109,7 +112,7 @@ public record ChairRules(Constitution constitution, Chair chair) {
   }
 
   /** If a term only normally ends, its holder may stay on when a reason is given. */
-  private Reason stays() {
+  private Reason termExpired() {
     Reason reason =
         reason(
             "The turn of whoever is in the chair is over. " + chair.says(),
@@ -117,7 +120,7 @@ public record ChairRules(Constitution constitution, Chair chair) {
     return constitution
         .chairRule()
         .filter(rule -> rule.level() == Enforcement.REFUSE)
-        .map(rule -> reason.restingOn(rule.at(Enforcement.REFUSE_UNLESS_REASON)))
+        .map(rule -> reason.withRule(rule.at(Enforcement.REFUSE_UNLESS_REASON)))
         .orElse(reason);
   }
 

@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.candour.criteria.Facts;
 import org.candour.framework.Constitution;
 import org.candour.journal.Sitting;
-import org.candour.quorum.Filled;
 import org.candour.quorum.QuorumVerdict;
+import org.candour.quorum.SeatOccupancy;
 import org.candour.rule.Enforcement;
 import org.candour.rule.Reason;
 
@@ -16,14 +16,14 @@ import org.candour.rule.Reason;
 public record QuorumRules(Constitution constitution) {
 
   /** The quorum verdict, with the refusal to use if the meeting is inquorate. */
-  public record Judged(QuorumVerdict verdict, Reason reason) {}
+  public record QuorumResult(QuorumVerdict verdict, Reason reason) {}
 
   /** Evaluates the quorum. Which seats apply depends on the case's facts. */
-  public Judged judge(Sitting sitting, Facts facts) {
-    Filled filled = Filled.of(constitution.body().seatsFor(facts), sitting.filled());
-    QuorumVerdict quorum = constitution.quorum().judge(sitting.present(), filled);
-    boolean nobody = nobody(sitting);
-    QuorumVerdict verdict = nobody ? quorum.withNobody() : quorum;
+  public QuorumResult evaluate(Sitting sitting, Facts facts) {
+    SeatOccupancy filled = SeatOccupancy.of(constitution.body().seatsFor(facts), sitting.filled());
+    QuorumVerdict quorum = constitution.quorum().evaluate(sitting.present(), filled);
+    boolean nobody = noMemberPresent(sitting);
+    QuorumVerdict verdict = nobody ? quorum.withNoMembersPresent() : quorum;
     Reason reason =
         new Reason(
             Reason.Kind.RULE,
@@ -34,12 +34,12 @@ public record QuorumRules(Constitution constitution) {
                     : "Decide once the meeting is quorate."),
             constitution.quorumRule().map(rule -> nobody ? rule.at(Enforcement.REFUSE) : rule),
             Optional.of("attendance"));
-    return new Judged(verdict, reason);
+    return new QuorumResult(verdict, reason);
   }
 
-  private boolean nobody(Sitting sitting) {
+  private boolean noMemberPresent(Sitting sitting) {
     boolean seats = !constitution.body().seats().isEmpty();
     return sitting.present().stream()
-        .noneMatch(one -> !seats || (one.as().seated() && one.seat().isPresent()));
+        .noneMatch(attendee -> !seats || (attendee.as().seated() && attendee.seat().isPresent()));
   }
 }

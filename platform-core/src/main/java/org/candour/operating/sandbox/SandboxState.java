@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.store.PersonRow;
-import org.candour.casework.store.opening.GoesBy;
+import org.candour.casework.store.opening.SandboxPolicyRef;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
+import org.candour.time.AtInstant;
 
 /**
  * A sandbox as seen by one user.
@@ -21,7 +21,7 @@ import org.candour.time.At;
 public record SandboxState(
     PartnershipId sandbox,
     PartnershipId whose,
-    GoesBy goesBy,
+    SandboxPolicyRef goesBy,
     Instant now,
     Optional<PersonId> plays,
     List<PersonRow> people) {
@@ -30,12 +30,16 @@ public record SandboxState(
   }
 
   /** Describes which policy text the sandbox uses. */
-  public static String words(GoesBy its) {
-    if (its.isDraft()) {
-      return "your draft" + its.saved().map(at -> " as saved on " + new At(at).words()).orElse("");
+  public static String describe(SandboxPolicyRef sandboxPolicyRef) {
+    if (sandboxPolicyRef.isDraft()) {
+      return "your draft"
+          + sandboxPolicyRef
+              .saved()
+              .map(at -> " as saved on " + new AtInstant(at).words())
+              .orElse("");
     }
-    return its.version() == 0
+    return sandboxPolicyRef.version() == 0
         ? "the policy in force when it was opened"
-        : "version " + its.version() + " of your policy";
+        : "version " + sandboxPolicyRef.version() + " of your policy";
   }
 }

@@ -3,7 +3,7 @@ package org.candour.persistence.row;
 import java.util.List;
 
 /** The composite key (partnership, id). */
-class IdKey extends Key {
+class IdKey extends CompositeKey {
   private static final long serialVersionUID = 1L;
   String partnership = "";
   String id = "";

@@ -55,8 +55,8 @@ public class JpaAppointment {
   @SuppressWarnings("NullAway.Init")
   JpaAppointment() {}
 
-  public JpaAppointment(PartnershipId p, AppointmentRow row) {
-    this.partnership = p.value();
+  public JpaAppointment(PartnershipId partnership, AppointmentRow row) {
+    this.partnership = partnership.value();
     this.id = row.id();
     this.person = row.person().value();
     this.agency = row.agency();

@@ -8,7 +8,7 @@ import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import org.candour.casework.store.StoredCalendar;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 
 @Entity
@@ -27,13 +27,13 @@ public class JpaCalendar {
   @Column(name = "recorded_at")
   Instant recordedAt;
 
-  Octets body;
+  ByteString body;
 
   @SuppressWarnings("NullAway.Init")
   JpaCalendar() {}
 
-  public JpaCalendar(PartnershipId p, StoredCalendar row) {
-    this.partnership = p.value();
+  public JpaCalendar(PartnershipId partnership, StoredCalendar row) {
+    this.partnership = partnership.value();
     this.version = row.version();
     this.recordedAt = row.recordedAt();
     this.body = row.body();

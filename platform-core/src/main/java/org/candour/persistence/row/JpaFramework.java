@@ -9,7 +9,7 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import java.time.LocalDate;
 import org.candour.casework.store.StoredFramework;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 
 @Entity
@@ -28,8 +28,8 @@ public class JpaFramework {
   @Column(name = "in_force_from")
   LocalDate inForceFrom;
 
-  Octets text;
-  Octets sha256;
+  ByteString text;
+  ByteString sha256;
 
   @Column(name = "published_at")
   Instant publishedAt;
@@ -37,8 +37,8 @@ public class JpaFramework {
   @SuppressWarnings("NullAway.Init")
   JpaFramework() {}
 
-  public JpaFramework(PartnershipId p, StoredFramework row) {
-    this.partnership = p.value();
+  public JpaFramework(PartnershipId partnership, StoredFramework row) {
+    this.partnership = partnership.value();
     this.version = row.version();
     this.inForceFrom = row.inForceFrom();
     this.text = row.text();

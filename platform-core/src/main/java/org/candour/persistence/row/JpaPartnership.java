@@ -23,8 +23,8 @@ public class JpaPartnership {
   @SuppressWarnings("NullAway.Init")
   JpaPartnership() {}
 
-  public JpaPartnership(PartnershipId p, String name, Instant openedAt) {
-    this.partnership = p.value();
+  public JpaPartnership(PartnershipId partnership, String name, Instant openedAt) {
+    this.partnership = partnership.value();
     this.name = name;
     this.openedAt = openedAt;
   }

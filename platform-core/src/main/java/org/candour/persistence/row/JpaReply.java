@@ -8,7 +8,7 @@ import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import org.candour.casework.store.StoredReply;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 
@@ -30,10 +30,10 @@ public class JpaReply {
   String idempotencyKey;
 
   @Column(name = "request_hash")
-  Octets requestHash;
+  ByteString requestHash;
 
   int status;
-  Octets body;
+  ByteString body;
 
   @Column(name = "answered_at")
   Instant answeredAt;
@@ -41,8 +41,9 @@ public class JpaReply {
   @SuppressWarnings("NullAway.Init")
   JpaReply() {}
 
-  public JpaReply(PartnershipId p, PersonId person, String operation, String key, StoredReply row) {
-    this.partnership = p.value();
+  public JpaReply(
+      PartnershipId partnership, PersonId person, String operation, String key, StoredReply row) {
+    this.partnership = partnership.value();
     this.person = person.value();
     this.operation = operation;
     this.idempotencyKey = key;

@@ -3,7 +3,7 @@ package org.candour.persistence.row;
 import java.util.List;
 
 /** The composite key (partnership, person, operation, idempotency key). */
-class ReplyKey extends Key {
+class ReplyKey extends CompositeKey {
   private static final long serialVersionUID = 1L;
   String partnership = "";
   String person = "";

@@ -3,7 +3,7 @@ package org.candour.persistence.row;
 import java.util.List;
 
 /** The composite key (partnership, version). */
-class VersionKey extends Key {
+class VersionKey extends CompositeKey {
   private static final long serialVersionUID = 1L;
   String partnership = "";
   int version;

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.candour.casework.store.AccessScope;
 import org.candour.casework.store.DueFilter;
 import org.candour.casework.store.DueItem;
 import org.candour.casework.store.DueRow;
-import org.candour.casework.store.OpenTo;
-import org.candour.persistence.row.AbsentWords;
-import org.candour.persistence.row.ColumnTimes;
+import org.candour.persistence.row.OptionalKeyColumns;
+import org.candour.persistence.row.SqlTimestamps;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -26,7 +26,7 @@ import org.candour.tenancy.PartnershipId;
  * is also forced for the search. Each owner is queried separately from its own index range, because
  * an IN list would be sorted in full. Access is checked per row by the case's key.
  */
-record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
+record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
   /** Matches recurring duties outside any case, which all users may see. */
   private static final String OF_NO_CASE =
       "(select 1 from review_case r where r.partnership = due.partnership and r.id = due.subject"
@@ -35,7 +35,7 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
   private static final String ORDER = " order by due_at, subject, line limit ?";
 
   List<DueItem> rows(Sql sql, long before, int most) {
-    if (nobody()) {
+    if (matchesNoOwner()) {
       return List.of();
     }
     List<Object> values = new ArrayList<>();
@@ -58,26 +58,27 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private boolean nobody() {
+  private boolean matchesNoOwner() {
     return filter.owes().map(Set::isEmpty).orElse(false);
   }
 
   long count(Sql sql) {
-    if (nobody()) {
+    if (matchesNoOwner()) {
       return 0;
     }
     List<Object> values = new ArrayList<>();
-    return sql.query(counting(values), row -> row.getLong(1), values).get(0);
+    return sql.query(countSql(values), row -> row.getLong(1), values).get(0);
   }
 
   /** Counts up to a limit, reading only the rows counted and those the user cannot access. */
   long countUpTo(Sql sql, long most) {
-    if (nobody()) {
+    if (matchesNoOwner()) {
       return 0;
     }
     List<Object> values = new ArrayList<>();
     String index = filter.owes().isEmpty() ? "due_moment" : "due_owes";
-    String rows = "select 1 from due force index (" + index + ")" + where(values) + owed(values);
+    String rows =
+        "select 1 from due force index (" + index + ")" + where(values) + ownerCondition(values);
     values.add(most);
     return sql.query("select count(*) from (" + rows + " limit ?) m", row -> row.getLong(1), values)
         .get(0);
@@ -87,33 +88,34 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
    * Builds the count query. For a user with access to all cases, excluded cases are counted
    * separately and subtracted, because a per-row check costs three times as much.
    */
-  private String counting(List<Object> values) {
+  private String countSql(List<Object> values) {
     if (!to.everyCase()) {
-      return "select count(*) from due" + where(values) + owed(values);
+      return "select count(*) from due" + where(values) + ownerCondition(values);
     }
-    String all = "select count(*) from due" + filtered(values) + owed(values);
+    String all = "select count(*) from due" + filterConditions(values) + ownerCondition(values);
     String kept =
         "select count(*) from due"
-            + filtered(values)
+            + filterConditions(values)
             + " and "
-            + new OpenCases(p, to).isKept("due.subject", values)
-            + owed(values);
+            + new CaseAccessSql(p, to).isExcluded("due.subject", values)
+            + ownerCondition(values);
     return "select (" + all + ") - (" + kept + ")";
   }
 
-  private String owed(List<Object> values) {
-    values.addAll(owes());
+  private String ownerCondition(List<Object> values) {
+    values.addAll(owners());
     return filter.owes().isEmpty()
         ? ""
-        : owes().stream().map(o -> "?").collect(Collectors.joining(", ", " and owes in (", ")"));
+        : owners().stream().map(o -> "?").collect(Collectors.joining(", ", " and owes in (", ")"));
   }
 
-  private Set<String> owes() {
+  private Set<String> owners() {
     return new TreeSet<>(filter.owes().orElse(Set.of()));
   }
 
   private String rows(long before, int most, List<Object> values) {
-    String rows = filter.owes().isEmpty() ? byMoment(values) : byWho(before + most, values);
+    String rows =
+        filter.owes().isEmpty() ? fromDueDateIndex(values) : fromOwnerIndex(before + most, values);
     values.add(most);
     values.add(before);
     return "select d.*, c.reference, c.about from (select * from "
@@ -124,12 +126,12 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
         + " order by d.due_at, d.subject, d.line";
   }
 
-  private String byMoment(List<Object> values) {
+  private String fromDueDateIndex(List<Object> values) {
     return "due force index for order by (due_moment)" + where(values);
   }
 
-  private String byWho(long most, List<Object> values) {
-    return owes().stream()
+  private String fromOwnerIndex(long most, List<Object> values) {
+    return owners().stream()
         .map(
             owes -> {
               String part =
@@ -144,8 +146,8 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
   }
 
   private String where(List<Object> values) {
-    OpenCases cases = new OpenCases(p, to);
-    String open = filtered(values) + cases.andOr("due.subject", OF_NO_CASE, values);
+    CaseAccessSql cases = new CaseAccessSql(p, to);
+    String open = filterConditions(values) + cases.andOr("due.subject", OF_NO_CASE, values);
     if (to.everyCase() || filter.owes().filter(to.owes()::containsAll).isPresent()) {
       return open;
     }
@@ -161,11 +163,15 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
         + ")";
   }
 
-  private String filtered(List<Object> values) {
+  private String filterConditions(List<Object> values) {
     StringBuilder text = new StringBuilder(" where partnership = ?");
     values.add(p.value());
-    filter.from().ifPresent(t -> add(text, " and due_at >= ?", values, ColumnTimes.compared(t)));
-    filter.before().ifPresent(t -> add(text, " and due_at < ?", values, ColumnTimes.compared(t)));
+    filter
+        .from()
+        .ifPresent(t -> add(text, " and due_at >= ?", values, SqlTimestamps.forComparison(t)));
+    filter
+        .before()
+        .ifPresent(t -> add(text, " and due_at < ?", values, SqlTimestamps.forComparison(t)));
     filter.not().ifPresent(state -> add(text, " and state <> ?", values, state));
     return text.toString();
   }
@@ -178,7 +184,7 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
   private static DueItem read(ResultSet row) throws SQLException {
     DueRow due =
         new DueRow(
-            AbsentWords.review(row.getString("review")),
+            OptionalKeyColumns.review(row.getString("review")),
             row.getString("rule"),
             row.getString("step"),
             row.getString("owes"),
@@ -189,7 +195,7 @@ record DueQuery(PartnershipId p, OpenTo to, DueFilter filter) {
     return new DueItem(
         row.getString("subject"),
         Optional.ofNullable(row.getString("reference")),
-        SqlCases.about(row.getString("about")),
+        SqlCaseRepository.parseSubject(row.getString("about")),
         due);
   }
 }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import org.candour.persistence.row.ColumnTimes;
+import org.candour.persistence.row.SqlTimestamps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record Sql(Connection connection) {
   /** The maximum rows per statement, because a statement takes at most 65,535 parameters. */
-  private static final int TOGETHER = 2_000;
+  private static final int MAX_BATCH_ROWS = 2_000;
 
   @FunctionalInterface
-  public interface Reader<T> {
+  public interface RowMapper<T> {
     T read(ResultSet row) throws SQLException;
   }
 
-  public <T> List<T> query(String sql, Reader<T> reader, List<? extends @Nullable Object> values) {
+  public <T> List<T> query(
+      String sql, RowMapper<T> reader, List<? extends @Nullable Object> values) {
     try (PreparedStatement statement = prepare(sql, values);
         ResultSet found = statement.executeQuery()) {
       List<T> rows = new ArrayList<>();
@@ -35,7 +36,7 @@ public record Sql(Connection connection) {
       }
       return rows;
     } catch (SQLException e) {
-      throw new SqlFailure(e);
+      throw new SqlFailureException(e);
     }
   }
 
@@ -44,7 +45,7 @@ public record Sql(Connection connection) {
     try (PreparedStatement statement = prepare(sql, Arrays.asList(values))) {
       return statement.executeUpdate();
     } catch (SQLException e) {
-      throw new SqlFailure(e);
+      throw new SqlFailureException(e);
     }
   }
 
@@ -58,8 +59,8 @@ public record Sql(Connection connection) {
     if (rows.isEmpty()) {
       return;
     }
-    if (rows.size() > TOGETHER) {
-      parts(rows).forEach(some -> insert(into, some, after));
+    if (rows.size() > MAX_BATCH_ROWS) {
+      batches(rows).forEach(batch -> insert(into, batch, after));
       return;
     }
     List<@Nullable Object> all = new ArrayList<>();
@@ -75,10 +76,10 @@ public record Sql(Connection connection) {
   }
 
   /** Splits a list into batches that each fit one statement. */
-  static <T> List<List<T>> parts(List<T> all) {
+  static <T> List<List<T>> batches(List<T> all) {
     List<List<T>> parts = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += TOGETHER) {
-      parts.add(all.subList(from, Math.min(all.size(), from + TOGETHER)));
+    for (int from = 0; from < all.size(); from += MAX_BATCH_ROWS) {
+      parts.add(all.subList(from, Math.min(all.size(), from + MAX_BATCH_ROWS)));
     }
     return parts;
   }
@@ -95,14 +96,14 @@ public record Sql(Connection connection) {
   long lastInsertId(String sql, @Nullable Object... values) {
     try (PreparedStatement statement =
         connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
-      fill(statement, Arrays.asList(values));
+      bind(statement, Arrays.asList(values));
       statement.executeUpdate();
       try (ResultSet keys = statement.getGeneratedKeys()) {
         keys.next();
         return keys.getLong(1);
       }
     } catch (SQLException e) {
-      throw new SqlFailure(e);
+      throw new SqlFailureException(e);
     }
   }
 
@@ -111,8 +112,8 @@ public record Sql(Connection connection) {
     try {
       update(sql, values);
       return true;
-    } catch (SqlFailure e) {
-      if (e.duplicateKey()) {
+    } catch (SqlFailureException e) {
+      if (e.isDuplicateKey()) {
         return false;
       }
       throw e;
@@ -122,14 +123,14 @@ public record Sql(Connection connection) {
   private PreparedStatement prepare(String sql, List<? extends @Nullable Object> values)
       throws SQLException {
     PreparedStatement statement = connection.prepareStatement(sql);
-    fill(statement, values);
+    bind(statement, values);
     return statement;
   }
 
-  private static void fill(PreparedStatement statement, List<? extends @Nullable Object> values)
+  private static void bind(PreparedStatement statement, List<? extends @Nullable Object> values)
       throws SQLException {
     for (int i = 0; i < values.size(); i++) {
-      statement.setObject(i + 1, ColumnTimes.sent(values.get(i)));
+      statement.setObject(i + 1, SqlTimestamps.forBinding(values.get(i)));
     }
   }
 }

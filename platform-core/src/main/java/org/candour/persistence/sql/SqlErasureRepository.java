@@ -5,11 +5,11 @@ import java.util.List;
 import org.candour.casework.store.ErasureRepository;
 import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.casework.store.notes.OwnNoteRow;
-import org.candour.casework.store.returns.ReturnOf;
-import org.candour.persistence.row.ColumnTimes;
+import org.candour.casework.store.returns.ReturnKey;
+import org.candour.persistence.row.SqlTimestamps;
 import org.candour.tenancy.PartnershipId;
 
-/** The SQL for erasing working data. {@link SqlCopies} lists the tables. */
+/** The SQL for erasing working data. {@link ErasureTargets} lists the tables. */
 public record SqlErasureRepository(Sql sql) implements ErasureRepository {
   /** Children come before their parents. */
   private static final List<String> WORKING_TABLES =
@@ -25,7 +25,7 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
           "draft");
 
   @Override
-  public List<ReturnOf> draftReturns(PartnershipId p, String caseId) {
+  public List<ReturnKey> draftReturns(PartnershipId partnership, String caseId) {
     String where = " where partnership = ? and subject = ?";
     return sql.query(
         "select review, step, agency from half_return"
@@ -33,16 +33,16 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
             + " union select review, step, agency from return_word"
             + where
             + " order by 1, 2, 3",
-        row -> new ReturnOf(caseId, row.getString(1), row.getString(2), row.getString(3)),
-        List.of(p.value(), caseId, p.value(), caseId));
+        row -> new ReturnKey(caseId, row.getString(1), row.getString(2), row.getString(3)),
+        List.of(partnership.value(), caseId, partnership.value(), caseId));
   }
 
   @Override
-  public void deleteDraftAnswer(PartnershipId p, ReturnOf draft, String field) {
+  public void deleteDraftAnswer(PartnershipId partnership, ReturnKey draft, String field) {
     sql.update(
         "delete from half_return where partnership = ? and subject = ? and review = ? and step = ?"
             + " and agency = ? and field = ?",
-        p.value(),
+        partnership.value(),
         draft.subject(),
         draft.review(),
         draft.step(),
@@ -51,47 +51,47 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
   }
 
   @Override
-  public List<OwnNoteRow> privateNotes(PartnershipId p, String caseId) {
+  public List<OwnNoteRow> privateNotes(PartnershipId partnership, String caseId) {
     return sql.query(
         "select * from own_note where partnership = ? and subject = ? order by person, about",
-        SqlOwnNotes::note,
-        List.of(p.value(), caseId));
+        SqlNoteRepository::note,
+        List.of(partnership.value(), caseId));
   }
 
   @Override
-  public List<MinutesTextRow> draftMinutes(PartnershipId p, String meeting) {
+  public List<MinutesTextRow> draftMinutes(PartnershipId partnership, String meeting) {
     return sql.query(
         "select * from minutes_text where partnership = ? and meeting = ? order by part",
-        SqlMinutes::row,
-        List.of(p.value(), meeting));
+        SqlDraftMinutesRepository::row,
+        List.of(partnership.value(), meeting));
   }
 
   @Override
-  public void deleteDrafts(PartnershipId p, String caseId) {
-    new SqlCopies(sql).deleteDrafts(p, caseId);
+  public void deleteDrafts(PartnershipId partnership, String caseId) {
+    new ErasureTargets(sql).deleteDrafts(partnership, caseId);
   }
 
   @Override
-  public int countPackFiles(PartnershipId p, String subject) {
-    return new SqlCopies(sql).countPacks(p, subject);
+  public int countPackFiles(PartnershipId partnership, String subject) {
+    return new ErasureTargets(sql).countPacks(partnership, subject);
   }
 
   @Override
-  public int countSavedForms(PartnershipId p, Instant now) {
+  public int countSavedForms(PartnershipId partnership, Instant now) {
     return sql.query(
             "select count(*) from kept_form where partnership = ? and kept_until > ?",
             row -> row.getInt(1),
-            List.of(p.value(), ColumnTimes.compared(now)))
+            List.of(partnership.value(), SqlTimestamps.forComparison(now)))
         .get(0);
   }
 
   @Override
-  public List<String> subjectsWithPersonalValues(PartnershipId p) {
+  public List<String> subjectsWithPersonalValues(PartnershipId partnership) {
     return sql.query(
         "select distinct subject from personal_value where partnership = ? and erased_at is null"
             + " order by subject",
         row -> row.getString(1),
-        List.of(p.value()));
+        List.of(partnership.value()));
   }
 
   @Override

@@ -2,7 +2,7 @@ package org.candour.persistence.sql;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.casework.store.OpenTo;
+import org.candour.casework.store.AccessScope;
 import org.candour.casework.store.SearchRepository;
 import org.candour.casework.store.minutes.MinutesTextRow;
 import org.candour.casework.store.notes.OwnNoteRow;
@@ -12,25 +12,25 @@ import org.candour.tenancy.PersonId;
 /** The SQL implementation of {@link SearchRepository}. */
 public record SqlSearchRepository(Sql sql) implements SearchRepository {
   @Override
-  public List<OwnNoteRow> notesBy(PartnershipId p, PersonId author) {
+  public List<OwnNoteRow> notesBy(PartnershipId partnership, PersonId author) {
     return sql.query(
         "select * from own_note where partnership = ? and person = ? order by subject, about",
-        SqlOwnNotes::note,
-        List.of(p.value(), author.value()));
+        SqlNoteRepository::note,
+        List.of(partnership.value(), author.value()));
   }
 
   @Override
-  public List<MinutesTextRow> draftMinutes(PartnershipId p) {
+  public List<MinutesTextRow> draftMinutes(PartnershipId partnership) {
     return sql.query(
         "select * from minutes_text where partnership = ? order by body, meeting, part",
-        SqlMinutes::row,
-        List.of(p.value()));
+        SqlDraftMinutesRepository::row,
+        List.of(partnership.value()));
   }
 
   @Override
-  public List<PersonId> otherNoteAuthors(PartnershipId p, OpenTo to) {
-    List<Object> values = new ArrayList<>(List.of(p.value(), to.person().value()));
-    String accessible = new OpenCases(p, to).and("n.subject", values);
+  public List<PersonId> otherNoteAuthors(PartnershipId partnership, AccessScope to) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value(), to.person().value()));
+    String accessible = new CaseAccessSql(partnership, to).and("n.subject", values);
     return sql.query(
         "select distinct n.person from own_note n where n.partnership = ? and n.person <> ?"
             + accessible,
@@ -39,9 +39,9 @@ public record SqlSearchRepository(Sql sql) implements SearchRepository {
   }
 
   @Override
-  public List<String> agenciesWithDrafts(PartnershipId p, OpenTo to) {
-    List<Object> values = new ArrayList<>(List.of(p.value()));
-    String accessible = new OpenCases(p, to).and("h.subject", values);
+  public List<String> agenciesWithDrafts(PartnershipId partnership, AccessScope to) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    String accessible = new CaseAccessSql(partnership, to).and("h.subject", values);
     return sql.query(
         "select distinct h.agency from half_return h where h.partnership = ?" + accessible,
         row -> row.getString(1),

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.candour.proof.PublicKeyOf;
+import org.candour.proof.VerificationKey;
 
 /**
  * A directory holding a full database backup. The manifest is written last, so a backup without one
@@ -59,20 +59,21 @@ record BackupFolder(Path path, Map<String, String> written) {
       To restore it:  java -jar candour.jar restore FOLDER FOLDER-OF-THE-KEYS
       """;
 
-  private static final Pattern LINE = Pattern.compile("([0-9a-f]{64})  ([A-Za-z0-9_./-]{1,200})");
-  private static final int SOME = 1 << 16;
+  private static final Pattern MANIFEST_LINE =
+      Pattern.compile("([0-9a-f]{64})  ([A-Za-z0-9_./-]{1,200})");
+  private static final int BUFFER_SIZE = 1 << 16;
 
   /** Creates a new directory readable only by its owner. */
-  static BackupFolder make(Path path) throws IOException, CannotImport {
+  static BackupFolder create(Path path) throws IOException, ImportException {
     Path folder = path.toAbsolutePath().normalize();
     if (Files.exists(folder)) {
-      throw new CannotImport(
+      throw new ImportException(
           "There is something at " + folder + " already. Name a folder that is not there yet.");
     }
-    return new BackupFolder(ownersFolder(folder), new TreeMap<>());
+    return new BackupFolder(createPrivateDirectory(folder), new TreeMap<>());
   }
 
-  static Path ownersFolder(Path folder) throws IOException {
+  static Path createPrivateDirectory(Path folder) throws IOException {
     Path parent = folder.getParent();
     if (parent != null) {
       Files.createDirectories(parent);
@@ -101,8 +102,8 @@ record BackupFolder(Path path, Map<String, String> written) {
   }
 
   /** Opens a new gzip file at the fastest compression level. */
-  OutputStream packed(String name) throws IOException {
-    return new GZIPOutputStream(file(name), SOME) {
+  OutputStream gzipFile(String name) throws IOException {
+    return new GZIPOutputStream(file(name), BUFFER_SIZE) {
       {
         def.setLevel(1);
       }
@@ -123,21 +124,21 @@ record BackupFolder(Path path, Map<String, String> written) {
   }
 
   /** Opens an existing backup and verifies that it has exactly the files in its manifest. */
-  static BackupFolder open(Path path) throws IOException, CannotImport {
+  static BackupFolder open(Path path) throws IOException, ImportException {
     Path folder = path.toAbsolutePath().normalize();
     if (!Files.exists(folder.resolve(MANIFEST))) {
-      throw new CannotImport(
+      throw new ImportException(
           Files.exists(folder.resolve("rows"))
               ? "This backup is not whole: making it was cut off. Take another one."
               : "There is no backup in " + folder + ".");
     }
     Map<String, String> manifest = new TreeMap<>();
     for (String line : Files.readAllLines(folder.resolve(MANIFEST))) {
-      Matcher is = LINE.matcher(line);
-      if (!is.matches() || !folder.resolve(is.group(2)).normalize().startsWith(folder)) {
-        throw new CannotImport("Its manifest.txt was changed. Take another backup.");
+      Matcher matcher = MANIFEST_LINE.matcher(line);
+      if (!matcher.matches() || !folder.resolve(matcher.group(2)).normalize().startsWith(folder)) {
+        throw new ImportException("Its manifest.txt was changed. Take another backup.");
       }
-      manifest.put(is.group(2), is.group(1));
+      manifest.put(matcher.group(2), matcher.group(1));
     }
     BackupFolder backup = new BackupFolder(folder, manifest);
     backup.check();
@@ -145,21 +146,21 @@ record BackupFolder(Path path, Map<String, String> written) {
   }
 
   /** Re-reads every file and compares its hash with the manifest. */
-  void check() throws IOException, CannotImport {
-    Set<String> there = new TreeSet<>(names());
-    there.remove(MANIFEST);
-    Set<String> other = new TreeSet<>(there);
+  void check() throws IOException, ImportException {
+    Set<String> present = new TreeSet<>(names());
+    present.remove(MANIFEST);
+    Set<String> other = new TreeSet<>(present);
     other.removeAll(written.keySet());
     Set<String> missing = new TreeSet<>(written.keySet());
-    missing.removeAll(there);
-    for (String name : there) {
+    missing.removeAll(present);
+    for (String name : present) {
       if (written.containsKey(name) && !hash(name).equals(written.get(name))) {
         other.add(name);
       }
     }
     other.addAll(missing);
     if (!other.isEmpty()) {
-      throw new CannotImport(
+      throw new ImportException(
           "This backup was changed or damaged: "
               + String.join(", ", other)
               + (other.size() == 1 ? " is" : " are")
@@ -180,8 +181,8 @@ record BackupFolder(Path path, Map<String, String> written) {
   private String hash(String name) throws IOException {
     MessageDigest sha256 = PartnershipExport.sha256();
     try (InputStream in = new DigestInputStream(Files.newInputStream(path.resolve(name)), sha256)) {
-      byte[] some = new byte[SOME];
-      while (in.read(some) >= 0) {
+      byte[] buffer = new byte[BUFFER_SIZE];
+      while (in.read(buffer) >= 0) {
         // reading updates the digest
       }
     }
@@ -189,24 +190,25 @@ record BackupFolder(Path path, Map<String, String> written) {
   }
 
   /** Returns the backup's metadata. */
-  JsonNode about() throws IOException, CannotImport {
-    return RowText.read(Files.readString(path.resolve(ABOUT)));
+  JsonNode metadata() throws IOException, ImportException {
+    return RowJsonCodec.read(Files.readString(path.resolve(ABOUT)));
   }
 
   /** Verifies the backup's signature against these keys. */
-  WholeSeal.State seal(List<PublicKeyOf> keys) throws IOException, CannotImport {
+  ArchiveSignature.State verifySignature(List<VerificationKey> keys)
+      throws IOException, ImportException {
     Map<String, String> others = new TreeMap<>(written);
     others.remove(ABOUT);
-    return WholeSeal.of(about(), others, keys);
+    return ArchiveSignature.of(metadata(), others, keys);
   }
 
   /** Reads a table's rows, one per line. Empty if the backup has no such table. */
   BufferedReader lines(String table) throws IOException {
     InputStream packed =
         Files.exists(path.resolve(rows(table)))
-            ? new GZIPInputStream(Files.newInputStream(path.resolve(rows(table))), SOME)
+            ? new GZIPInputStream(Files.newInputStream(path.resolve(rows(table))), BUFFER_SIZE)
             : InputStream.nullInputStream();
-    return new BufferedReader(new InputStreamReader(packed, StandardCharsets.UTF_8), SOME);
+    return new BufferedReader(new InputStreamReader(packed, StandardCharsets.UTF_8), BUFFER_SIZE);
   }
 
   /** Deletes an incomplete backup. */

@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.candour.persistence.RecordCheck;
-import org.candour.persistence.row.NamedServers;
+import org.candour.persistence.AuditTrailCheckCommand;
+import org.candour.persistence.row.FailoverDataSource;
 import org.candour.persistence.sql.Sql;
-import org.candour.persistence.whole.OwnedTables.Column;
-import org.candour.proof.Checked;
-import org.candour.proof.HeadsFolder;
+import org.candour.persistence.whole.TableCatalogue.Column;
+import org.candour.proof.TreeHeadDirectory;
+import org.candour.proof.VerificationReport;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -33,9 +33,9 @@ import org.candour.tenancy.PartnershipId;
  * back.
  */
 public final class DatabaseBackup {
-  private static final String DONE = "0";
-  private static final String NOT_AS_WRITTEN = "1";
-  private static final String NOT_DONE = "2";
+  private static final String EXIT_OK = "0";
+  private static final String EXIT_NOT_INTACT = "1";
+  private static final String EXIT_FAILED = "2";
 
   private final Connection connection;
   private final BackupFolder folder;
@@ -51,7 +51,7 @@ public final class DatabaseBackup {
    * Writes the backup to a new directory and prints a summary.
    *
    * @param heads the directory with the external copy of the signed tree heads
-   * @param keys the directory for copies of the keys, or {@value KeysFolder#NONE}
+   * @param keys the directory for copies of the keys, or {@value ServiceKeyFiles#NONE}
    * @param headsKey the path of the key that signs the heads
    * @param filesKey the path of the key for attachments
    * @return 0 on success, 1 if the backup was written but the audit trail is not intact, 2 on
@@ -67,59 +67,59 @@ public final class DatabaseBackup {
       String headsKey,
       String filesKey) {
     PrintStream to = System.out;
-    KeysFolder own = new KeysFolder(Path.of(headsKey), Path.of(filesKey));
+    ServiceKeyFiles own = new ServiceKeyFiles(Path.of(headsKey), Path.of(filesKey));
     Optional<BackupFolder> begun = Optional.empty();
-    try (Connection connection = NamedServers.connect(url, user, password);
-        Connection other = NamedServers.connect(url, user, password)) {
-      KeysFolder.refuseTaken(keys);
-      begun = Optional.of(BackupFolder.make(Path.of(folder)));
+    try (Connection connection = FailoverDataSource.connect(url, user, password);
+        Connection other = FailoverDataSource.connect(url, user, password)) {
+      ServiceKeyFiles.rejectExisting(keys);
+      begun = Optional.of(BackupFolder.create(Path.of(folder)));
       DatabaseBackup backup = new DatabaseBackup(connection, begun.get(), to);
-      boolean holds = backup.write(Path.of(heads), own, other);
-      if (!keys.equals(KeysFolder.NONE)) {
+      boolean intact = backup.write(Path.of(heads), own, other);
+      if (!keys.equals(ServiceKeyFiles.NONE)) {
         to.println(
             own.copyTo(Path.of(keys).toAbsolutePath().normalize())
                 ? "The keys are in " + keys + ". Keep the two folders in different places."
                 : "The keys are not on this computer, so they were not copied.");
       }
       begun.get().finish();
-      return holds ? DONE : NOT_AS_WRITTEN;
-    } catch (CannotImport | SQLException | IOException | RuntimeException e) {
+      return intact ? EXIT_OK : EXIT_NOT_INTACT;
+    } catch (ImportException | SQLException | IOException | RuntimeException e) {
       begun.ifPresent(BackupFolder::remove);
       to.println("No backup was made. " + e.getMessage());
-      return NOT_DONE;
+      return EXIT_FAILED;
     }
   }
 
-  private boolean write(Path heads, KeysFolder keys, Connection other)
-      throws IOException, SQLException, CannotImport {
-    heads(heads); // first, so that the snapshot contains every copied head
+  private boolean write(Path heads, ServiceKeyFiles keys, Connection other)
+      throws IOException, SQLException, ImportException {
+    copyHeads(heads); // first, so that the snapshot contains every copied head
     Sql sql = new Sql(connection);
-    Map<String, List<Column>> tables = OwnedTables.all(sql).columns();
+    Map<String, List<Column>> tables = TableCatalogue.all(sql).columns();
     connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
     connection.setAutoCommit(false);
     Instant made = Instant.now().truncatedTo(ChronoUnit.MICROS);
-    LogPosition log = LogPosition.begin(connection, other, tables.keySet());
+    BinlogPosition log = BinlogPosition.begin(connection, other, tables.keySet());
     Map<String, Long> rows = new TreeMap<>();
     for (Map.Entry<String, List<Column>> table : tables.entrySet()) {
-      try (OutputStream out = folder.packed(BackupFolder.rows(table.getKey()))) {
+      try (OutputStream out = folder.gzipFile(BackupFolder.rows(table.getKey()))) {
         rows.put(
             table.getKey(),
-            new TableRows(connection, table.getKey(), table.getValue())
+            new TableRowStreamer(connection, table.getKey(), table.getValue())
                 .write(out, Optional.empty()));
       }
     }
-    List<Checked> faulty = check(sql);
+    List<VerificationReport> faulty = check(sql);
     Map<String, Object> about = new LinkedHashMap<>();
     about.put("format", BackupFolder.FORMAT);
     about.put("made", made.toString());
-    about.put("schema", PartnershipExport.schema(sql));
+    about.put("schema", PartnershipExport.schemaVersion(sql));
     about.put("holds", faulty.isEmpty());
     about.put("log", log.place());
-    about.put("keys", keys.which());
+    about.put("keys", keys.fingerprints());
     about.put("rows", rows);
     folder.text(BackupFolder.READ_ME, BackupFolder.READ_ME_TEXT);
     ObjectNode sealed = new ObjectMapper().valueToTree(about);
-    keys.signing().ifPresent(key -> WholeSeal.set(sealed, folder.written(), key));
+    keys.signingKey().ifPresent(key -> ArchiveSignature.sign(sealed, folder.written(), key));
     folder.text(BackupFolder.ABOUT, sealed + "\n");
     folder.check();
     long all = rows.values().stream().mapToLong(Long::longValue).sum();
@@ -133,12 +133,12 @@ public final class DatabaseBackup {
       to.println("The record in it was checked, and is as it was written.");
     } else {
       to.println("The record in it is NOT as it was written. Keep earlier backups.");
-      faulty.forEach(one -> one.lines().forEach(to::println));
+      faulty.forEach(verificationReport -> verificationReport.lines().forEach(to::println));
     }
     return faulty.isEmpty();
   }
 
-  private void heads(Path heads) throws IOException {
+  private void copyHeads(Path heads) throws IOException {
     if (!Files.isDirectory(heads)) {
       return;
     }
@@ -159,13 +159,14 @@ public final class DatabaseBackup {
    * Verifies the audit trails in the same transaction, so the check covers exactly what was
    * written.
    */
-  private List<Checked> check(Sql sql) {
-    HeadsFolder heads = new HeadsFolder(folder.path().resolve(BackupFolder.HEADS));
+  private List<VerificationReport> check(Sql sql) {
+    TreeHeadDirectory heads = new TreeHeadDirectory(folder.path().resolve(BackupFolder.HEADS));
     return sql
         .query("select partnership from partnership", row -> row.getString(1), List.of())
         .stream()
-        .map(one -> RecordCheck.check(sql, new PartnershipId(one), heads))
-        .filter(checked -> !checked.holds())
+        .map(
+            partnership -> AuditTrailCheckCommand.check(sql, new PartnershipId(partnership), heads))
+        .filter(checked -> !checked.isIntact())
         .toList();
   }
 }

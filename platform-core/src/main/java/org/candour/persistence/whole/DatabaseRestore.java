@@ -20,17 +20,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.candour.casework.store.Ids;
-import org.candour.casework.store.opening.Restores.Restore;
-import org.candour.persistence.RecordCheck;
+import org.candour.casework.store.opening.RestoreRepository.Restore;
+import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.Schema;
-import org.candour.persistence.row.NamedServers;
+import org.candour.persistence.row.FailoverDataSource;
 import org.candour.persistence.sql.Sql;
-import org.candour.persistence.sql.SqlRestores;
-import org.candour.persistence.whole.OwnedTables.Column;
-import org.candour.proof.Checked;
-import org.candour.proof.HeadsFolder;
+import org.candour.persistence.sql.SqlRestoreRepository;
+import org.candour.persistence.whole.TableCatalogue.Column;
+import org.candour.proof.TreeHeadDirectory;
+import org.candour.proof.VerificationReport;
 import org.candour.tenancy.PartnershipId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /**
  * Restores a backup into an empty database at the backup's schema version, then migrates it. The
@@ -38,15 +38,15 @@ import org.candour.time.Civil;
  * loaded and verified.
  */
 public final class DatabaseRestore {
-  private static final String DONE = "0";
-  private static final String NOT_AS_WRITTEN = "1";
-  private static final String NOT_DONE = "2";
+  private static final String EXIT_OK = "0";
+  private static final String EXIT_NOT_INTACT = "1";
+  private static final String EXIT_FAILED = "2";
 
   /** The option that skips migration, for rolling back to the release that made the backup. */
   public static final String AS_IT_WAS = "as-it-was";
 
   /** The first schema version that can record a restore. */
-  private static final int SAYS_SO = 35;
+  private static final int RESTORE_TRACKING_SCHEMA = 35;
 
   private final Connection connection;
   private final Sql sql;
@@ -95,44 +95,44 @@ public final class DatabaseRestore {
       String filesKey,
       String how) {
     PrintStream to = System.out;
-    try (Connection connection = NamedServers.connect(url, user, password)) {
+    try (Connection connection = FailoverDataSource.connect(url, user, password)) {
       BackupFolder backup = BackupFolder.open(Path.of(folder));
-      JsonNode about = backup.about();
+      JsonNode about = backup.metadata();
       if (about.path("format").asInt() != BackupFolder.FORMAT
           || about.path("schema").asInt() > Schema.newest(url, user, password)) {
-        throw new CannotImport(
+        throw new ImportException(
             "This backup was made by a newer release than this one. Restore it with that release.");
       }
-      KeysFolder own = new KeysFolder(Path.of(headsKey), Path.of(filesKey));
+      ServiceKeyFiles own = new ServiceKeyFiles(Path.of(headsKey), Path.of(filesKey));
       Optional<Path> copies =
-          Optional.of(keys).filter(k -> !k.equals(KeysFolder.NONE)).map(Path::of);
+          Optional.of(keys).filter(k -> !k.equals(ServiceKeyFiles.NONE)).map(Path::of);
       own.check(copies, about.path("keys"));
-      WholeSeal.State seal = backup.seal(own.trusted(copies));
-      if (seal == WholeSeal.State.BROKEN) {
-        throw new CannotImport(
+      ArchiveSignature.State seal = backup.verifySignature(own.trusted(copies));
+      if (seal == ArchiveSignature.State.BROKEN) {
+        throw new ImportException(
             "This backup was changed: its seal does not hold. Take another one.");
       }
       DatabaseRestore restore = new DatabaseRestore(connection, backup, about);
-      List<String> newer = restore.headsFit(Path.of(heads));
-      restore.empty();
-      boolean back = how.equals(AS_IT_WAS);
-      boolean holds = restore.take(url, user, password, Path.of(heads), back);
+      List<String> newer = restore.checkExternalHeads(Path.of(heads));
+      restore.clearDatabase();
+      boolean keepSchema = how.equals(AS_IT_WAS);
+      boolean intact = restore.load(url, user, password, Path.of(heads), keepSchema);
       if (copies.isPresent()) {
-        own.takeFrom(copies.get());
+        own.installFrom(copies.get());
       }
-      restore.say(to, holds, newer, heads, back);
-      if (seal == WholeSeal.State.UNKNOWN) {
+      restore.printSummary(to, intact, newer, heads, keepSchema);
+      if (seal == ArchiveSignature.State.UNKNOWN) {
         to.println(
             "It has no seal, or the key of its seal is not here. So it is not known whether names and lists in it were changed.");
       }
-      return holds ? DONE : NOT_AS_WRITTEN;
-    } catch (CannotImport e) {
+      return intact ? EXIT_OK : EXIT_NOT_INTACT;
+    } catch (ImportException e) {
       to.println("Nothing was restored. " + e.getMessage());
     } catch (SQLException | IOException | RuntimeException e) {
       to.println("Nothing was restored. " + e.getMessage());
       to.println("When that is mended, run the same command again.");
     }
-    return NOT_DONE;
+    return EXIT_FAILED;
   }
 
   /**
@@ -140,16 +140,16 @@ public final class DatabaseRestore {
    *
    * @return the partnerships that have heads in the directory
    */
-  private List<String> headsFit(Path heads) throws IOException, CannotImport {
+  private List<String> checkExternalHeads(Path heads) throws IOException, ImportException {
     List<String> known = new ArrayList<>();
-    for (Path copy : copies()) {
-      Path there = heads.resolve(name(copy));
-      if (copy.toString().endsWith(".heads") && Files.exists(there)) {
-        long differs = Files.mismatch(copy, there);
-        if (differs >= 0 && differs < Math.min(Files.size(copy), Files.size(there))) {
-          throw new CannotImport(
+    for (Path copy : headFiles()) {
+      Path path = heads.resolve(name(copy));
+      if (copy.toString().endsWith(".heads") && Files.exists(path)) {
+        long differs = Files.mismatch(copy, path);
+        if (differs >= 0 && differs < Math.min(Files.size(copy), Files.size(path))) {
+          throw new ImportException(
               "The signed heads in "
-                  + there
+                  + path
                   + " are not those that this backup goes on from. Move that folder elsewhere, and"
                   + " keep it.");
         }
@@ -163,7 +163,7 @@ public final class DatabaseRestore {
     return backup.path().resolve(BackupFolder.HEADS).relativize(copy).toString();
   }
 
-  private List<Path> copies() throws IOException {
+  private List<Path> headFiles() throws IOException {
     Path heads = backup.path().resolve(BackupFolder.HEADS);
     if (!Files.isDirectory(heads)) {
       return List.of();
@@ -177,7 +177,7 @@ public final class DatabaseRestore {
    * Drops all tables, provided that the database has no partnerships or holds only an interrupted
    * restore.
    */
-  private void empty() throws CannotImport, SQLException {
+  private void clearDatabase() throws ImportException, SQLException {
     List<String> tables =
         sql.query(
             "select table_name from information_schema.tables where table_schema = database()",
@@ -187,17 +187,18 @@ public final class DatabaseRestore {
       return;
     }
     if (!tables.contains("flyway_schema_history")) {
-      throw new CannotImport("This database has tables of something else. Name an empty one.");
+      throw new ImportException("This database has tables of something else. Name an empty one.");
     }
-    boolean cutOff = tables.contains("restored") && new SqlRestores(sql).cutOff();
-    List<String> there =
+    boolean cutOff =
+        tables.contains("restored") && new SqlRestoreRepository(sql).hasInterruptedRestore();
+    List<String> partnershipNames =
         tables.contains("partnership")
             ? sql.query("select distinct name from partnership", row -> row.getString(1), List.of())
             : List.of();
-    if (!cutOff && !there.isEmpty()) {
-      throw new CannotImport(
+    if (!cutOff && !partnershipNames.isEmpty()) {
+      throw new ImportException(
           "There are partnerships here already: "
-              + String.join(", ", there)
+              + String.join(", ", partnershipNames)
               + ". A restore never writes over anything. Name an empty home or database.");
     }
     drop(tables);
@@ -213,99 +214,102 @@ public final class DatabaseRestore {
     }
   }
 
-  private boolean saysSo() {
-    return about.path("schema").asInt() >= SAYS_SO;
+  private boolean schemaTracksRestores() {
+    return about.path("schema").asInt() >= RESTORE_TRACKING_SCHEMA;
   }
 
-  private boolean take(String url, String user, String password, Path heads, boolean back)
-      throws SQLException, IOException, CannotImport {
+  private boolean load(String url, String user, String password, Path heads, boolean keepSchema)
+      throws SQLException, IOException, ImportException {
     Schema.bringTo(url, user, password, about.path("schema").asText());
     connection.setAutoCommit(false);
     Instant now = Instant.now().truncatedTo(ChronoUnit.MICROS);
     Restore restore = new Restore(Ids.next(now), Instant.parse(about.path("made").asText()));
-    if (saysSo()) {
+    if (schemaTracksRestores()) {
       begin(restore, now);
     }
-    for (Map.Entry<String, List<Column>> table : OwnedTables.all(sql).columns().entrySet()) {
-      rows(table.getKey(), table.getValue());
-      if (saysSo()) {
+    for (Map.Entry<String, List<Column>> table : TableCatalogue.all(sql).columns().entrySet()) {
+      loadTable(table.getKey(), table.getValue());
+      if (schemaTracksRestores()) {
         connection.commit();
       } // otherwise commit once, since this schema cannot mark a restore as incomplete
     }
     connection.commit();
-    if (!back) {
-      if (!saysSo()) {
-        Schema.bringTo(url, user, password, Integer.toString(SAYS_SO));
+    if (!keepSchema) {
+      if (!schemaTracksRestores()) {
+        Schema.bringTo(url, user, password, Integer.toString(RESTORE_TRACKING_SCHEMA));
         begin(restore, now);
       }
       Schema.bringTo(url, user, password, Schema.LATEST);
     }
-    boolean holds = holds();
+    boolean intact = verifyAuditTrails();
     connection.commit();
-    HeadsFolder folder = new HeadsFolder(heads);
-    for (Path copy : copies()) {
-      Path there = heads.resolve(name(copy));
-      if (!Files.exists(there)) {
+    TreeHeadDirectory folder = new TreeHeadDirectory(heads);
+    for (Path copy : headFiles()) {
+      Path path = heads.resolve(name(copy));
+      if (!Files.exists(path)) {
         Files.createDirectories(heads);
-        Files.copy(copy, there);
+        Files.copy(copy, path);
       }
     }
-    if (saysSo() || !back) {
+    if (schemaTracksRestores() || !keepSchema) {
       folder.restored(restore.id());
-      new SqlRestores(sql).whole(restore);
+      new SqlRestoreRepository(sql).markComplete(restore);
     }
     connection.commit();
-    return holds;
+    return intact;
   }
 
   private void begin(Restore restore, Instant now) throws SQLException {
-    new SqlRestores(sql).begin(restore, now);
+    new SqlRestoreRepository(sql).begin(restore, now);
     connection.commit();
   }
 
-  private void rows(String table, List<Column> columns)
-      throws SQLException, IOException, CannotImport {
+  private void loadTable(String table, List<Column> columns)
+      throws SQLException, IOException, ImportException {
     long rows = 0;
     try (BufferedReader lines = backup.lines(table);
-        TableRows.Into into = new TableRows(connection, table, columns).into()) {
+        TableRowStreamer.BatchInserter into =
+            new TableRowStreamer(connection, table, columns).inserter()) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        into.add(RowText.read(line), line.length());
+        into.add(RowJsonCodec.read(line), line.length());
         rows++;
       }
-      into.send();
+      into.flush();
     }
     if (rows != about.path("rows").path(table).asLong()) {
-      throw new CannotImport("This backup was changed: rows of “" + table + "” are missing.");
+      throw new ImportException("This backup was changed: rows of “" + table + "” are missing.");
     }
   }
 
   /**
    * Verifies the audit trails, which detects tampering even if the manifest was altered to match.
    */
-  private boolean holds() throws CannotImport, SQLException {
-    HeadsFolder heads = new HeadsFolder(backup.path().resolve(BackupFolder.HEADS));
+  private boolean verifyAuditTrails() throws ImportException, SQLException {
+    TreeHeadDirectory heads = new TreeHeadDirectory(backup.path().resolve(BackupFolder.HEADS));
     Set<String> faulty = new TreeSet<>();
-    for (String one :
+    for (String partnership :
         sql.query("select partnership from partnership", row -> row.getString(1), List.of())) {
-      Checked checked = RecordCheck.check(sql, new PartnershipId(one), heads);
-      if (!checked.holds()) {
+      VerificationReport checked =
+          AuditTrailCheckCommand.check(sql, new PartnershipId(partnership), heads);
+      if (!checked.isIntact()) {
         faulty.addAll(checked.lines());
       }
     }
     if (!faulty.isEmpty() && about.path("holds").asBoolean()) {
-      throw new CannotImport(
+      throw new ImportException(
           "This backup was changed: its record was as it was written, and is not any more.\n"
               + String.join("\n", faulty));
     }
     return faulty.isEmpty();
   }
 
-  private void say(PrintStream to, boolean holds, List<String> known, String heads, boolean back) {
+  private void printSummary(
+      PrintStream to, boolean intact, List<String> known, String heads, boolean keepSchema) {
     long rows = 0;
     for (JsonNode table : about.path("rows")) {
       rows += table.asLong();
     }
-    String made = Civil.words(Instant.parse(about.path("made").asText()));
+    String made = LondonTime.format(Instant.parse(about.path("made").asText()));
     to.println(
         "Everything is here as it was on "
             + made
@@ -313,7 +317,7 @@ public final class DatabaseRestore {
             + String.format(Locale.UK, "%,d", rows)
             + " rows.");
     to.println(
-        holds
+        intact
             ? "Its record was checked, and is as it was written."
             : "Its record is NOT as it was written, as when the backup was made. See verify.");
     JsonNode log = about.path("log");
@@ -325,18 +329,18 @@ public final class DatabaseRestore {
                   : "after the transactions " + log.path("gtids").asText())
               + ". If you have it, apply it before the service is started.");
     }
-    if (back) {
+    if (keepSchema) {
       to.println(
           "Its tables are those of the release that it was saved from. Start that one here.");
     }
-    to.println(erased(known, heads, back));
+    to.println(erasureNotice(known, heads, keepSchema));
     to.println(
         "Whoever lost an appointment since then has it again: have the people of each partnership"
             + " looked through.");
   }
 
-  private String erased(List<String> known, String heads, boolean back) {
-    if (back && !saysSo()) {
+  private String erasureNotice(List<String> known, String heads, boolean keepSchema) {
+    if (keepSchema && !schemaTracksRestores()) {
       return "What was erased since then is here again, and that release does not erase it by"
           + " itself. Ask each business unit what it erased since, and have it erased again.";
     }

@@ -27,9 +27,9 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.candour.casework.files.FileKeys;
-import org.candour.persistence.row.NamedServers;
+import org.candour.persistence.row.FailoverDataSource;
 import org.candour.persistence.sql.Sql;
-import org.candour.persistence.whole.OwnedTables.Column;
+import org.candour.persistence.whole.TableCatalogue.Column;
 import org.candour.proof.SigningKey;
 import org.candour.tenancy.PartnershipId;
 
@@ -74,13 +74,13 @@ public final class PartnershipExport {
             password,
             partnership,
             Path.of(file),
-            there(filesKey),
-            there(headsKey),
+            existingPath(filesKey),
+            existingPath(headsKey),
             System.out));
   }
 
-  private static Optional<Path> there(String key) {
-    return Optional.of(key).filter(its -> !its.isEmpty()).map(Path::of).filter(Files::exists);
+  private static Optional<Path> existingPath(String key) {
+    return Optional.of(key).filter(path -> !path.isEmpty()).map(Path::of).filter(Files::exists);
   }
 
   private static int run(
@@ -92,7 +92,7 @@ public final class PartnershipExport {
       Optional<Path> filesKey,
       Optional<Path> headsKey,
       PrintStream to) {
-    try (Connection connection = NamedServers.connect(url, user, password)) {
+    try (Connection connection = FailoverDataSource.connect(url, user, password)) {
       connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       connection.setAutoCommit(false);
       connection.setReadOnly(true);
@@ -120,28 +120,29 @@ public final class PartnershipExport {
   private long write(Path file, String name) throws IOException, SQLException {
     Sql sql = new Sql(connection);
     long rows = 0;
-    try (ZipOutputStream zip = new ZipOutputStream(opened(file), StandardCharsets.UTF_8)) {
+    try (ZipOutputStream zip =
+        new ZipOutputStream(createPrivateFile(file), StandardCharsets.UTF_8)) {
       ObjectNode about = new ObjectMapper().createObjectNode();
-      about.put("format", WholeFile.FORMAT);
+      about.put("format", PartnershipArchiveFormat.FORMAT);
       about.put("partnership", partnership);
       about.put("name", name);
       about.put("made", Instant.now().toString());
-      about.put("schema", schema(sql));
+      about.put("schema", schemaVersion(sql));
       if (filesKey.isPresent()) {
         byte[] key = FileKeys.read(filesKey.get()).of(new PartnershipId(partnership)).getEncoded();
-        about.put(WholeFile.FILES_KEY, HexFormat.of().formatHex(key));
+        about.put(PartnershipArchiveFormat.FILES_KEY, HexFormat.of().formatHex(key));
       }
-      text(zip, WholeFile.READ_ME, WholeFile.READ_ME_TEXT);
-      for (Map.Entry<String, List<Column>> table : OwnedTables.of(sql).columns().entrySet()) {
+      text(zip, PartnershipArchiveFormat.READ_ME, PartnershipArchiveFormat.READ_ME_TEXT);
+      for (Map.Entry<String, List<Column>> table : TableCatalogue.of(sql).columns().entrySet()) {
         rows += rows(zip, table.getKey(), table.getValue());
       }
       if (headsKey.isPresent()) {
-        WholeSeal.set(about, manifest, SigningKey.ofPem(Files.readString(headsKey.get())));
+        ArchiveSignature.sign(about, manifest, SigningKey.ofPem(Files.readString(headsKey.get())));
       }
-      text(zip, WholeFile.ABOUT, about + "\n");
+      text(zip, PartnershipArchiveFormat.ABOUT, about + "\n");
       StringBuilder lines = new StringBuilder();
-      manifest.forEach((one, hash) -> lines.append(hash + "  " + one + "\n"));
-      zip.putNextEntry(new ZipEntry(WholeFile.MANIFEST));
+      manifest.forEach((fileName, hash) -> lines.append(hash + "  " + fileName + "\n"));
+      zip.putNextEntry(new ZipEntry(PartnershipArchiveFormat.MANIFEST));
       zip.write(lines.toString().getBytes(StandardCharsets.UTF_8));
       zip.closeEntry();
     }
@@ -149,7 +150,7 @@ public final class PartnershipExport {
   }
 
   /** Creates the file, readable only by its owner. Never overwrites. */
-  private static OutputStream opened(Path file) throws IOException {
+  private static OutputStream createPrivateFile(Path file) throws IOException {
     Set<StandardOpenOption> anew =
         EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     return java.nio.channels.Channels.newOutputStream(
@@ -160,7 +161,7 @@ public final class PartnershipExport {
   }
 
   /** Returns the schema version, which lets another installation tell whether it is too old. */
-  static int schema(Sql sql) {
+  static int schemaVersion(Sql sql) {
     return sql.query(
             "select max(cast(version as unsigned)) from flyway_schema_history where success = 1",
             row -> row.getInt(1),
@@ -176,8 +177,8 @@ public final class PartnershipExport {
 
   private long rows(ZipOutputStream zip, String table, List<Column> columns)
       throws IOException, SQLException {
-    try (OutputStream out = entry(zip, WholeFile.rows(table))) {
-      return new TableRows(connection, table, columns).write(out, Optional.of(partnership));
+    try (OutputStream out = entry(zip, PartnershipArchiveFormat.rows(table))) {
+      return new TableRowStreamer(connection, table, columns).write(out, Optional.of(partnership));
     }
   }
 

@@ -17,18 +17,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
+import org.candour.casework.files.FileKeyRewrapper;
 import org.candour.casework.files.FileKeys;
-import org.candour.casework.files.MovedKey;
-import org.candour.persistence.row.NamedServers;
+import org.candour.persistence.row.FailoverDataSource;
 import org.candour.persistence.sql.Sql;
-import org.candour.persistence.sql.SqlFilesCheck;
-import org.candour.persistence.sql.SqlHoldings;
-import org.candour.persistence.whole.OwnedTables.Column;
-import org.candour.proof.Checked;
-import org.candour.proof.HeadsFolder;
-import org.candour.proof.Octets;
-import org.candour.proof.PartnershipCheck;
-import org.candour.proof.PublicKeyOf;
+import org.candour.persistence.sql.SqlAttachmentIntegrityCheck;
+import org.candour.persistence.sql.SqlAuditTrailSnapshot;
+import org.candour.persistence.whole.TableCatalogue.Column;
+import org.candour.proof.AuditTrailVerifier;
+import org.candour.proof.ByteString;
+import org.candour.proof.TreeHeadDirectory;
+import org.candour.proof.VerificationKey;
+import org.candour.proof.VerificationReport;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -36,13 +36,14 @@ import org.candour.tenancy.PartnershipId;
  * commits only if the audit trail is intact.
  */
 public final class PartnershipImport {
-  private static final int HEADS = 500;
+  private static final int HEAD_BATCH_SIZE = 500;
 
   private final Connection connection;
-  private final ImportFile file;
+  private final PartnershipArchiveReader file;
   private final String partnership;
 
-  private PartnershipImport(Connection connection, ImportFile file, String partnership) {
+  private PartnershipImport(
+      Connection connection, PartnershipArchiveReader file, String partnership) {
     this.connection = connection;
     this.file = file;
     this.partnership = partnership;
@@ -70,7 +71,7 @@ public final class PartnershipImport {
             user,
             password,
             Path.of(file),
-            new HeadsFolder(Path.of(heads)),
+            new TreeHeadDirectory(Path.of(heads)),
             Optional.of(filesKey).filter(key -> !key.isEmpty()).map(Path::of),
             System.out));
   }
@@ -80,25 +81,26 @@ public final class PartnershipImport {
       String user,
       String password,
       Path path,
-      HeadsFolder heads,
+      TreeHeadDirectory heads,
       Optional<Path> filesKey,
       PrintStream to) {
-    try (ImportFile file = ImportFile.open(path);
-        Connection connection = NamedServers.connect(url, user, password)) {
+    try (PartnershipArchiveReader file = PartnershipArchiveReader.open(path);
+        Connection connection = FailoverDataSource.connect(url, user, password)) {
       file.check();
       connection.setAutoCommit(false);
-      JsonNode about = file.about();
+      JsonNode about = file.metadata();
       String partnership = about.path("partnership").asText();
       PartnershipImport work = new PartnershipImport(connection, file, partnership);
-      work.refuseWhatCannotBe(about);
-      long rows = work.take();
-      if (filesKey.isPresent() && about.has(WholeFile.FILES_KEY)) {
-        work.takeKeys(about.path(WholeFile.FILES_KEY).asText(), FileKeys.read(filesKey.get()));
+      work.checkImportable(about);
+      long rows = work.load();
+      if (filesKey.isPresent() && about.has(PartnershipArchiveFormat.FILES_KEY)) {
+        work.rewrapFileKeys(
+            about.path(PartnershipArchiveFormat.FILES_KEY).asText(), FileKeys.read(filesKey.get()));
       }
       work.verify(heads);
-      boolean sealed = work.sealed(about);
+      boolean sealed = work.verifySignature(about);
       connection.commit();
-      work.keep(heads);
+      work.copyHeads(heads);
       to.println(about.path("name").asText() + " is here: " + rows + " rows.");
       to.println(
           sealed
@@ -109,7 +111,7 @@ public final class PartnershipImport {
                   + " people.");
       to.println("Start the service, and everything opens as before.");
       return 0;
-    } catch (CannotImport e) {
+    } catch (ImportException e) {
       to.println("Nothing was imported. " + e.getMessage());
     } catch (SQLException | IOException | GeneralSecurityException | IllegalStateException e) {
       to.println("Nothing was imported. The file does not fit this database: " + e.getMessage());
@@ -117,18 +119,19 @@ public final class PartnershipImport {
     return 2;
   }
 
-  private void refuseWhatCannotBe(JsonNode about) throws CannotImport {
+  private void checkImportable(JsonNode about) throws ImportException {
     Sql sql = new Sql(connection);
-    int here = PartnershipExport.schema(sql);
-    if (about.path("format").asInt() != WholeFile.FORMAT || about.path("schema").asInt() > here) {
-      throw new CannotImport(
+    int here = PartnershipExport.schemaVersion(sql);
+    if (about.path("format").asInt() != PartnershipArchiveFormat.FORMAT
+        || about.path("schema").asInt() > here) {
+      throw new ImportException(
           "It was exported by a newer release than this one. Bring this installation up to date"
               + " first.");
     }
     try {
       new PartnershipId(partnership);
     } catch (IllegalArgumentException e) {
-      throw new CannotImport("It does not say whose it is.", e);
+      throw new ImportException("It does not say whose it is.", e);
     }
     boolean open =
         !sql.query(
@@ -137,7 +140,7 @@ public final class PartnershipImport {
                 List.of(partnership))
             .isEmpty();
     if (open) {
-      throw new CannotImport(
+      throw new ImportException(
           "The partnership “"
               + partnership
               + "” is on this installation already. An import never writes over one.");
@@ -145,71 +148,74 @@ public final class PartnershipImport {
   }
 
   /** Re-encrypts the file keys with the partnership's key on this installation. */
-  private void takeKeys(String before, FileKeys here) throws GeneralSecurityException {
+  private void rewrapFileKeys(String before, FileKeys here) throws GeneralSecurityException {
     Sql sql = new Sql(connection);
-    SecretKey there = new SecretKeySpec(HexFormat.of().parseHex(before), "AES");
-    SecretKey from = here.of(new PartnershipId(partnership));
-    Map<String, Octets> keys = new TreeMap<>();
+    SecretKey exportedKey = new SecretKeySpec(HexFormat.of().parseHex(before), "AES");
+    SecretKey localKey = here.of(new PartnershipId(partnership));
+    Map<String, ByteString> keys = new TreeMap<>();
     sql.query(
         "select id, sealed_key from attached_file where partnership = ?"
             + " and sealed_key is not null",
-        row -> keys.put(row.getString(1), Octets.of(row.getBytes(2))),
+        row -> keys.put(row.getString(1), ByteString.of(row.getBytes(2))),
         List.of(partnership));
-    for (Map.Entry<String, Octets> key : keys.entrySet()) {
+    for (Map.Entry<String, ByteString> key : keys.entrySet()) {
       sql.update(
           "update attached_file set sealed_key = ? where partnership = ? and id = ?",
-          MovedKey.of(key.getKey(), key.getValue(), there, from).array(),
+          FileKeyRewrapper.of(key.getKey(), key.getValue(), exportedKey, localKey).array(),
           partnership,
           key.getKey());
     }
   }
 
-  private long take() throws CannotImport, IOException, SQLException {
-    Map<String, List<Column>> tables = OwnedTables.of(new Sql(connection)).columns();
-    Set<String> strange = new TreeSet<>(file.tables());
-    strange.removeAll(tables.keySet());
-    if (!strange.isEmpty()) {
-      throw new CannotImport("It holds rows that this release does not know: " + strange + ".");
+  private long load() throws ImportException, IOException, SQLException {
+    Map<String, List<Column>> tables = TableCatalogue.of(new Sql(connection)).columns();
+    Set<String> unknownTables = new TreeSet<>(file.tables());
+    unknownTables.removeAll(tables.keySet());
+    if (!unknownTables.isEmpty()) {
+      throw new ImportException(
+          "It holds rows that this release does not know: " + unknownTables + ".");
     }
     long rows = 0;
     for (Map.Entry<String, List<Column>> table : tables.entrySet()) {
       if (file.tables().contains(table.getKey())) {
-        rows += take(table.getKey(), table.getValue());
+        rows += load(table.getKey(), table.getValue());
       }
     }
     return rows;
   }
 
-  private long take(String table, List<Column> all) throws CannotImport, IOException, SQLException {
+  private long load(String table, List<Column> all)
+      throws ImportException, IOException, SQLException {
     long number = 0;
-    try (BufferedReader lines = file.lines(WholeFile.rows(table))) {
+    try (BufferedReader lines = file.lines(PartnershipArchiveFormat.rows(table))) {
       String first = lines.readLine();
       if (first == null) {
         return 0;
       }
       // columns added since the export get their default value
       Set<String> known = new TreeSet<>();
-      try (BufferedReader again = file.lines(WholeFile.rows(table))) {
+      try (BufferedReader again = file.lines(PartnershipArchiveFormat.rows(table))) {
         for (String line = again.readLine(); line != null; line = again.readLine()) {
-          RowText.read(line).fieldNames().forEachRemaining(known::add);
+          RowJsonCodec.read(line).fieldNames().forEachRemaining(known::add);
         }
       }
       List<Column> columns = all.stream().filter(c -> known.remove(c.name())).toList();
       if (!known.isEmpty()) {
-        throw new CannotImport(
+        throw new ImportException(
             "It holds what this release does not know of “" + table + "”: " + known + ".");
       }
-      try (TableRows.Into into = new TableRows(connection, table, columns).into()) {
+      try (TableRowStreamer.BatchInserter into =
+          new TableRowStreamer(connection, table, columns).inserter()) {
         for (String line = first; line != null; line = lines.readLine()) {
           number++;
-          JsonNode row = RowText.read(line);
-          if (!row.path(OwnedTables.WHOSE).asText().equals(partnership)) {
-            throw new CannotImport(
+          JsonNode row = RowJsonCodec.read(line);
+          if (!row.path(TableCatalogue.WHOSE).asText().equals(partnership)) {
+            throw new ImportException(
                 "It holds a row of another partnership: line " + number + " of “" + table + "”.");
           }
           into.add(row, line.length());
         }
-        into.send();
+        into.flush();
       }
     }
     return number;
@@ -218,39 +224,45 @@ public final class PartnershipImport {
   /**
    * Verifies the audit trail, which detects tampering even if the manifest was altered to match.
    */
-  private void verify(HeadsFolder heads) throws CannotImport, IOException {
-    Checked checked =
-        PartnershipCheck.of(
-            new SqlHoldings(new Sql(connection), new PartnershipId(partnership)),
-            heads.outside(partnership));
-    checked = new SqlFilesCheck(new Sql(connection), new PartnershipId(partnership)).after(checked);
-    if (!checked.holds()) {
-      throw new CannotImport(
+  private void verify(TreeHeadDirectory heads) throws ImportException, IOException {
+    VerificationReport checked =
+        AuditTrailVerifier.of(
+            new SqlAuditTrailSnapshot(new Sql(connection), new PartnershipId(partnership)),
+            heads.readExternalHeads(partnership));
+    checked =
+        new SqlAttachmentIntegrityCheck(new Sql(connection), new PartnershipId(partnership))
+            .appendTo(checked);
+    if (!checked.isIntact()) {
+      throw new ImportException(
           "Its record is not as it was written:\n" + String.join("\n", checked.lines()));
     }
   }
 
   /** Returns whether the archive's signature proves it unchanged since export. */
-  private boolean sealed(JsonNode about) throws CannotImport, IOException {
-    List<PublicKeyOf> keys =
-        new SqlHoldings(new Sql(connection), new PartnershipId(partnership)).keys();
-    WholeSeal.State seal = WholeSeal.of(about, file.manifest(), keys);
-    if (seal == WholeSeal.State.BROKEN) {
-      throw new CannotImport(
+  private boolean verifySignature(JsonNode about) throws ImportException, IOException {
+    List<VerificationKey> keys =
+        new SqlAuditTrailSnapshot(new Sql(connection), new PartnershipId(partnership)).keys();
+    ArchiveSignature.State seal = ArchiveSignature.of(about, file.manifest(), keys);
+    if (seal == ArchiveSignature.State.BROKEN) {
+      throw new ImportException(
           "It was changed after it was exported, and so was its manifest. Its record is as it was"
               + " written: what differs are names or addresses of people, or lists. Take the file"
               + " as it was exported.");
     }
-    return seal == WholeSeal.State.HOLDS;
+    return seal == ArchiveSignature.State.HOLDS;
   }
 
   /** Writes all signed tree heads to this installation's external store. */
-  private void keep(HeadsFolder heads) throws IOException {
-    SqlHoldings holdings = new SqlHoldings(new Sql(connection), new PartnershipId(partnership));
-    List<PublicKeyOf> keys = holdings.keys();
+  private void copyHeads(TreeHeadDirectory heads) throws IOException {
+    SqlAuditTrailSnapshot holdings =
+        new SqlAuditTrailSnapshot(new Sql(connection), new PartnershipId(partnership));
+    List<VerificationKey> keys = holdings.keys();
     if (!keys.isEmpty()) {
-      heads.bringUp(
-          partnership, keys.get(keys.size() - 1), keys, counter -> holdings.heads(counter, HEADS));
+      heads.synchronise(
+          partnership,
+          keys.get(keys.size() - 1),
+          keys,
+          counter -> holdings.heads(counter, HEAD_BATCH_SIZE));
     }
   }
 }

@@ -11,10 +11,10 @@ import org.candour.rule.Sentence;
  */
 public record AllAye(Electorate electorate) implements Voting {
   @Override
-  public VoteVerdict judge(Poll poll) {
+  public VoteVerdict evaluate(Poll poll) {
     Tally tally = Tally.of(electorate, poll);
     List<Seat> all = electorate.of(poll.seats());
-    List<String> without = without(all, tally);
+    List<String> without = seatsWithoutAye(all, tally);
     boolean carried = without.isEmpty() && !all.isEmpty();
     String says =
         carried
@@ -24,24 +24,24 @@ public record AllAye(Electorate electorate) implements Voting {
                 + " "
                 + electorate.label()
                 + " must vote for it. "
-                + tally.counts()
+                + tally.summary()
                 + " No vote for it from: "
                 + Sentence.and(without)
                 + ".";
     return tally.verdict(carried ? VoteVerdict.State.CARRIED : VoteVerdict.State.NOT_CARRIED, says);
   }
 
-  private static List<String> without(List<Seat> all, Tally tally) {
+  private static List<String> seatsWithoutAye(List<Seat> all, Tally tally) {
     Set<String> ayes =
         tally.cast().values().stream()
             .filter(c -> c.ballot() == Ballot.AYE)
-            .map(Cast::seat)
+            .map(CountedVote::seat)
             .collect(Collectors.toSet());
     return all.stream().filter(seat -> !ayes.contains(seat.id())).map(Seat::name).toList();
   }
 
   @Override
   public String words() {
-    return "All " + electorate.words() + " must vote for it; whoever is absent has not.";
+    return "All " + electorate.describe() + " must vote for it; whoever is absent has not.";
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.body.Attendee;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.criteria.Answer;
 import org.candour.criteria.Criterion;
 import org.candour.criteria.Facts;
@@ -39,30 +39,32 @@ public record CastingVote(
   }
 
   @Override
-  public VoteVerdict judge(Poll poll) {
+  public VoteVerdict evaluate(Poll poll) {
     List<Vote> plain = poll.votes().stream().filter(vote -> !vote.settlesTie()).toList();
     List<Vote> casting = poll.votes().stream().filter(Vote::settlesTie).toList();
     VoteVerdict first =
-        new Majority(electorate, Majority.Among.VOTING).judge(poll.withVotes(plain));
-    if (!tie(first)) {
-      return refusing(first, casting, "There is no tie, so there is no casting vote.");
+        new Majority(electorate, Majority.Among.VOTING).evaluate(poll.withVotes(plain));
+    if (!isTie(first)) {
+      return withRefusedVotes(first, casting, "There is no tie, so there is no casting vote.");
     }
-    Optional<String> none = none(poll);
+    Optional<String> none = whyNoCastingVote(poll);
     return none.isPresent()
-        ? refusing(saying(first, none.get()), casting, none.get())
-        : settled(poll, first, casting);
+        ? withRefusedVotes(withExplanation(first, none.get()), casting, none.get())
+        : breakTie(poll, first, casting);
   }
 
   /** Returns whether the chair has a second vote on a tie, for this business and these facts. */
   public boolean givesSecondVote(Optional<String> business, Facts facts) {
-    return how == How.SECOND_VOTE && business.map(notOn::get).isEmpty() && notIn(facts).isEmpty();
+    return how == How.SECOND_VOTE
+        && business.map(notOn::get).isEmpty()
+        && whyNotInCase(facts).isEmpty();
   }
 
   /** Explains why these facts rule out a casting vote; empty if they do not. */
-  private Optional<String> notIn(Facts facts) {
+  private Optional<String> whyNotInCase(Facts facts) {
     return onlyWhen
         .filter(c -> !c.readsErased(facts))
-        .map(c -> c.judge(facts))
+        .map(c -> c.evaluate(facts))
         .filter(found -> found.answer() != Answer.YES)
         .map(
             found ->
@@ -73,7 +75,7 @@ public record CastingVote(
                         + ".");
   }
 
-  private static boolean tie(VoteVerdict verdict) {
+  private static boolean isTie(VoteVerdict verdict) {
     return count(verdict, Ballot.AYE) > 0
         && count(verdict, Ballot.AYE) == count(verdict, Ballot.NO);
   }
@@ -83,36 +85,37 @@ public record CastingVote(
   }
 
   /** Explains why there is no casting vote on this item; empty if there is one. */
-  private Optional<String> none(Poll poll) {
+  private Optional<String> whyNoCastingVote(Poll poll) {
     Optional<String> business = poll.business().map(notOn::get);
     if (business.isPresent()) {
       return Optional.of("The chair has no casting vote on " + business.get() + ".");
     }
-    Optional<String> notHere = notIn(poll.facts());
+    Optional<String> notHere = whyNotInCase(poll.facts());
     if (notHere.isPresent()) {
       return notHere;
     }
     if (poll.chair().isEmpty()) {
       return Optional.of("Nobody recorded who chairs, so nobody has a casting vote.");
     }
-    return poll.present().stream().anyMatch(one -> mayCast(one, poll.chair().get()))
+    return poll.present().stream().anyMatch(attendee -> mayCast(attendee, poll.chair().get()))
         ? Optional.empty()
         : Optional.of(
             "The chair is not " + (electorate.inRoomOnly() ? "in the room" : "here") + ".");
   }
 
-  private boolean mayCast(Attendee one, PersonId chair) {
-    return one.person().equals(chair) && !(electorate.inRoomOnly() && one.mode() == Mode.REMOTE);
+  private boolean mayCast(Attendee attendee, PersonId chair) {
+    return attendee.person().equals(chair)
+        && !(electorate.inRoomOnly() && attendee.mode() == MeetingMode.REMOTE);
   }
 
-  private VoteVerdict settled(Poll poll, VoteVerdict first, List<Vote> casting) {
+  private VoteVerdict breakTie(Poll poll, VoteVerdict first, List<Vote> casting) {
     PersonId chair = poll.chair().orElseThrow();
     List<Vote> others = casting.stream().filter(vote -> !vote.person().equals(chair)).toList();
     Optional<Ballot> ballot =
         how == How.OWN_VOTE
             ? first.cast().stream()
                 .filter(c -> c.person().equals(chair))
-                .map(Cast::ballot)
+                .map(CountedVote::ballot)
                 .findFirst()
             : casting.stream()
                 .filter(vote -> vote.person().equals(chair))
@@ -122,16 +125,16 @@ public record CastingVote(
         ballot.equals(Optional.of(Ballot.AYE))
             ? VoteVerdict.State.CARRIED
             : VoteVerdict.State.NOT_CARRIED;
-    return refusing(
+    return withRefusedVotes(
         new VoteVerdict(
-            state, says(first, state, ballot), first.cast(), first.notVoted(), first.refused()),
+            state, explain(first, state, ballot), first.cast(), first.notVoted(), first.refused()),
         how == How.OWN_VOTE ? casting : others,
         how == How.OWN_VOTE
             ? "The chair's own vote settles a tie; there is no second one."
             : "Only whoever chairs has a casting vote.");
   }
 
-  private String says(VoteVerdict first, VoteVerdict.State state, Optional<Ballot> ballot) {
+  private String explain(VoteVerdict first, VoteVerdict.State state, Optional<Ballot> ballot) {
     String votes =
         count(first, Ballot.AYE) + " for, " + count(first, Ballot.NO) + " against, a tie";
     if (ballot.isEmpty() || ballot.get() == Ballot.ABSTAIN) {
@@ -144,14 +147,14 @@ public record CastingVote(
         + " vote.";
   }
 
-  private static VoteVerdict refusing(VoteVerdict verdict, List<Vote> casting, String why) {
+  private static VoteVerdict withRefusedVotes(VoteVerdict verdict, List<Vote> casting, String why) {
     List<Reason> refused = new ArrayList<>(verdict.refused());
-    casting.forEach(vote -> refused.add(MayVote.rule(why)));
+    casting.forEach(vote -> refused.add(VoteValidator.ruleReason(why)));
     return new VoteVerdict(
         verdict.state(), verdict.says(), verdict.cast(), verdict.notVoted(), refused);
   }
 
-  private static VoteVerdict saying(VoteVerdict verdict, String why) {
+  private static VoteVerdict withExplanation(VoteVerdict verdict, String why) {
     return new VoteVerdict(
         verdict.state(),
         verdict.says() + " " + why,
@@ -166,7 +169,7 @@ public record CastingVote(
         notOn.isEmpty()
             ? ""
             : ", but not on " + Sentence.or(notOn.values().stream().sorted().toList());
-    return Sentence.start(electorate.words())
+    return Sentence.capitalise(electorate.describe())
         + " vote; more than half of those voting carries. At a tie the chair "
         + (how == How.OWN_VOTE ? "settles it by their own vote" : "has a casting vote")
         + except

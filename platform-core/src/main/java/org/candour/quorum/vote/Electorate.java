@@ -3,7 +3,7 @@ package org.candour.quorum.vote;
 import java.util.List;
 import java.util.Optional;
 import org.candour.body.Attendee;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.body.Seat;
 import org.candour.quorum.Headcount;
 
@@ -42,16 +42,16 @@ public record Electorate(Optional<String> seatTag, String label, boolean inRoomO
     return Headcount.of(present, this::refusal);
   }
 
-  private Optional<String> refusal(Attendee one) {
-    if (!one.terms().votes() || !seatTag.map(one.seatTags()::contains).orElse(true)) {
+  private Optional<String> refusal(Attendee attendee) {
+    if (!attendee.terms().votes() || !seatTag.map(attendee.seatTags()::contains).orElse(true)) {
       return Optional.of("has no vote: only " + label + " vote on this");
     }
-    return inRoomOnly && one.mode() == Mode.REMOTE
+    return inRoomOnly && attendee.mode() == MeetingMode.REMOTE
         ? Optional.of("is not in the room, so their vote is not recorded")
         : Optional.empty();
   }
 
-  String words() {
+  String describe() {
     return label + (inRoomOnly ? " in the room" : "");
   }
 }

@@ -24,28 +24,28 @@ public record Hurdles(
   }
 
   /** A number of people in one seat. */
-  private record Share(String seat, Set<String> tags, int people) {}
+  private record SeatCount(String seat, Set<String> tags, int people) {}
 
   @Override
-  public VoteVerdict judge(Poll poll) {
+  public VoteVerdict evaluate(Poll poll) {
     Tally tally = Tally.of(electorate, poll);
-    List<Share> ayes = cast(tally, poll, List.of(Ballot.AYE));
-    List<Share> all = all(tally, poll);
+    List<SeatCount> ayes = cast(tally, poll, List.of(Ballot.AYE));
+    List<SeatCount> all = all(tally, poll);
     boolean carried = hurdles.stream().allMatch(h -> cleared(h, ayes, all));
-    List<String> says = hurdles.stream().map(h -> says(h, ayes, all)).toList();
+    List<String> says = hurdles.stream().map(h -> explain(h, ayes, all)).toList();
     return tally.verdict(
         carried ? VoteVerdict.State.CARRIED : VoteVerdict.State.NOT_CARRIED,
-        (carried ? "Carried: " : "Not carried: ") + tally.counts() + " " + String.join(" ", says));
+        (carried ? "Carried: " : "Not carried: ") + tally.summary() + " " + String.join(" ", says));
   }
 
-  private boolean cleared(Hurdle hurdle, List<Share> ayes, List<Share> all) {
+  private boolean cleared(Hurdle hurdle, List<SeatCount> ayes, List<SeatCount> all) {
     int base = sum(hurdle, all);
     return base > 0 && sum(hurdle, ayes) >= hurdle.bar().needed(base);
   }
 
-  private String says(Hurdle hurdle, List<Share> ayes, List<Share> all) {
+  private String explain(Hurdle hurdle, List<SeatCount> ayes, List<SeatCount> all) {
     int base = sum(hurdle, all);
-    return Sentence.start(hurdle.what())
+    return Sentence.capitalise(hurdle.measureText())
         + " for it: "
         + sum(hurdle, ayes)
         + " of "
@@ -60,9 +60,9 @@ public record Hurdles(
     return sum(hurdle, electorate(seats));
   }
 
-  private int sum(Hurdle hurdle, List<Share> shares) {
+  private int sum(Hurdle hurdle, List<SeatCount> shares) {
     return shares.stream()
-        .filter(share -> hurdle.of().has(share.tags()))
+        .filter(share -> hurdle.of().includes(share.tags()))
         .mapToInt(share -> share.people() * (hurdle.byWeight() ? weight(share.seat()) : 1))
         .sum();
   }
@@ -71,7 +71,7 @@ public record Hurdles(
     return weights.getOrDefault(seat, 1);
   }
 
-  private List<Share> all(Tally tally, Poll poll) {
+  private List<SeatCount> all(Tally tally, Poll poll) {
     return switch (among) {
       case VOTING -> cast(tally, poll, List.of(Ballot.AYE, Ballot.NO));
       case PRESENT -> present(tally, poll);
@@ -79,40 +79,40 @@ public record Hurdles(
     };
   }
 
-  private List<Share> electorate(List<Seat> seats) {
+  private List<SeatCount> electorate(List<Seat> seats) {
     return electorate.of(seats).stream()
-        .map(seat -> new Share(seat.id(), seat.tags(), seat.places()))
+        .map(seat -> new SeatCount(seat.id(), seat.tags(), seat.places()))
         .toList();
   }
 
-  private static List<Share> cast(Tally tally, Poll poll, List<Ballot> ballots) {
+  private static List<SeatCount> cast(Tally tally, Poll poll, List<Ballot> ballots) {
     return tally.cast().values().stream()
         .filter(cast -> ballots.contains(cast.ballot()))
-        .map(cast -> new Share(cast.seat(), tags(poll, cast.seat()), 1))
+        .map(cast -> new SeatCount(cast.seat(), tags(poll, cast.seat()), 1))
         .toList();
   }
 
   private static Set<String> tags(Poll poll, String seat) {
     return poll.present().stream()
-        .filter(one -> one.seat().map(seat::equals).orElse(false))
+        .filter(attendee -> attendee.seat().map(seat::equals).orElse(false))
         .map(Attendee::seatTags)
         .findFirst()
         .orElse(Set.of());
   }
 
   /** Counts those present: voters in the seat they voted in, and others in their first seat. */
-  private static List<Share> present(Tally tally, Poll poll) {
-    Stream<Share> silent =
+  private static List<SeatCount> present(Tally tally, Poll poll) {
+    Stream<SeatCount> silent =
         tally.counted().heads().stream()
             .map(head -> head.seats().get(0))
-            .filter(one -> !tally.cast().containsKey(one.person()))
-            .map(one -> new Share(one.seat().orElse(""), one.seatTags(), 1));
+            .filter(attendee -> !tally.cast().containsKey(attendee.person()))
+            .map(attendee -> new SeatCount(attendee.seat().orElse(""), attendee.seatTags(), 1));
     return Stream.concat(cast(tally, poll, List.of(Ballot.values())).stream(), silent).toList();
   }
 
   @Override
   public String words() {
-    return Sentence.start(electorate.words())
+    return Sentence.capitalise(electorate.describe())
         + " vote; needed: "
         + Sentence.and(hurdles.stream().map(Hurdle::words).toList())
         + ", "

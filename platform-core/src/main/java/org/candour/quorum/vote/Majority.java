@@ -30,19 +30,19 @@ public record Majority(Electorate electorate, Among among) implements Voting {
   }
 
   @Override
-  public VoteVerdict judge(Poll poll) {
+  public VoteVerdict evaluate(Poll poll) {
     Tally tally = Tally.of(electorate, poll);
     int ayes = tally.count(Ballot.AYE);
     int noes = tally.count(Ballot.NO);
-    int all = all(poll, tally);
+    int all = base(poll, tally);
     boolean carried = ayes * 2 > all;
     String tie = !carried && ayes == noes && ayes > 0 ? " It is a tie." : "";
     return tally.verdict(
         carried ? VoteVerdict.State.CARRIED : VoteVerdict.State.NOT_CARRIED,
-        (carried ? "Carried: " : "Not carried: ") + tally.counts() + tie + needed(all));
+        (carried ? "Carried: " : "Not carried: ") + tally.summary() + tie + needed(all));
   }
 
-  private int all(Poll poll, Tally tally) {
+  private int base(Poll poll, Tally tally) {
     return switch (among) {
       case VOTING -> tally.count(Ballot.AYE) + tally.count(Ballot.NO);
       case PRESENT -> tally.counted().heads().size();
@@ -58,7 +58,7 @@ public record Majority(Electorate electorate, Among among) implements Voting {
 
   @Override
   public String words() {
-    return Sentence.start(electorate.words())
+    return Sentence.capitalise(electorate.describe())
         + " vote; more than half "
         + among.words
         + " carries.";

@@ -12,18 +12,19 @@ import org.candour.rule.Sentence;
 import org.candour.tenancy.PersonId;
 
 /** The count of one poll: who may vote, how they voted and which votes were refused. */
-record Tally(Headcount counted, Map<PersonId, Cast> cast, List<Reason> refused) {
+record Tally(Headcount counted, Map<PersonId, CountedVote> cast, List<Reason> refused) {
 
   static Tally of(Electorate electorate, Poll poll) {
     Headcount counted = electorate.among(poll.present());
-    Map<PersonId, Cast> cast = new LinkedHashMap<>();
+    Map<PersonId, CountedVote> cast = new LinkedHashMap<>();
     List<Reason> refused = new ArrayList<>();
     for (Vote vote : poll.votes()) {
-      Optional<Reason> reason = new MayVote(counted, poll).reason(vote, cast.keySet());
+      Optional<Reason> reason = new VoteValidator(counted, poll).validate(vote, cast.keySet());
       reason.ifPresent(refused::add);
       if (reason.isEmpty()) {
         cast.put(
-            vote.person(), new Cast(vote.person(), name(poll, vote), vote.seat(), vote.ballot()));
+            vote.person(),
+            new CountedVote(vote.person(), name(poll, vote), vote.seat(), vote.ballot()));
       }
     }
     return new Tally(counted, cast, refused);
@@ -31,7 +32,7 @@ record Tally(Headcount counted, Map<PersonId, Cast> cast, List<Reason> refused) 
 
   private static String name(Poll poll, Vote vote) {
     return poll.present().stream()
-        .filter(one -> one.person().equals(vote.person()))
+        .filter(attendee -> attendee.person().equals(vote.person()))
         .map(Attendee::shownAs)
         .findFirst()
         .orElseGet(vote.person()::value);
@@ -42,7 +43,10 @@ record Tally(Headcount counted, Map<PersonId, Cast> cast, List<Reason> refused) 
   }
 
   List<String> names(Ballot ballot) {
-    return cast.values().stream().filter(c -> c.ballot() == ballot).map(Cast::shownAs).toList();
+    return cast.values().stream()
+        .filter(c -> c.ballot() == ballot)
+        .map(CountedVote::shownAs)
+        .toList();
   }
 
   List<String> notVoted() {
@@ -51,7 +55,7 @@ record Tally(Headcount counted, Map<PersonId, Cast> cast, List<Reason> refused) 
   }
 
   /** Summarises the count, such as "3 for, 1 against (A Name), 1 abstained." */
-  String counts() {
+  String summary() {
     List<String> against = names(Ballot.NO);
     String who = against.isEmpty() ? "" : " (" + Sentence.and(against) + ")";
     int abstained = count(Ballot.ABSTAIN);

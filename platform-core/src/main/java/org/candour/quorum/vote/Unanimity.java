@@ -9,7 +9,7 @@ import org.candour.rule.Sentence;
  */
 public record Unanimity(Electorate electorate) implements Voting {
   @Override
-  public VoteVerdict judge(Poll poll) {
+  public VoteVerdict evaluate(Poll poll) {
     Tally tally = Tally.of(electorate, poll);
     List<String> against = tally.names(Ballot.NO);
     if (!against.isEmpty()) {
@@ -18,12 +18,13 @@ public record Unanimity(Electorate electorate) implements Voting {
           "No agreement: "
               + Sentence.and(against)
               + (against.size() == 1 ? " disagrees. " : " disagree. ")
-              + tally.counts());
+              + tally.summary());
     }
     return agreed(tally)
-        ? tally.verdict(VoteVerdict.State.CARRIED, "Agreed by all present: " + tally.counts())
+        ? tally.verdict(VoteVerdict.State.CARRIED, "Agreed by all present: " + tally.summary())
         : tally.verdict(
-            VoteVerdict.State.NOT_CARRIED, "Not agreed yet: " + tally.counts() + open(tally));
+            VoteVerdict.State.NOT_CARRIED,
+            "Not agreed yet: " + tally.summary() + describeOutstanding(tally));
   }
 
   private static boolean agreed(Tally tally) {
@@ -31,13 +32,13 @@ public record Unanimity(Electorate electorate) implements Voting {
     return here > 0 && tally.count(Ballot.AYE) == here;
   }
 
-  private static String open(Tally tally) {
+  private static String describeOutstanding(Tally tally) {
     List<String> open = tally.notVoted();
     return open.isEmpty() ? "" : " Not answered: " + Sentence.and(open) + ".";
   }
 
   @Override
   public String words() {
-    return "Agreement of all " + electorate.words() + " present.";
+    return "Agreement of all " + electorate.describe() + " present.";
   }
 }

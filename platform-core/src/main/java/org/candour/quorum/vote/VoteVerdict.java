@@ -11,7 +11,7 @@ import org.candour.rule.Reason;
  * @param refused a reason for each invalid vote
  */
 public record VoteVerdict(
-    State state, String says, List<Cast> cast, List<String> notVoted, List<Reason> refused) {
+    State state, String says, List<CountedVote> cast, List<String> notVoted, List<Reason> refused) {
   public VoteVerdict {
     cast = List.copyOf(cast);
     notVoted = List.copyOf(notVoted);
@@ -31,7 +31,7 @@ public record VoteVerdict(
   }
 
   /** Returns the votes against. */
-  public List<Cast> dissent() {
+  public List<CountedVote> dissent() {
     return cast.stream().filter(c -> c.ballot() == Ballot.NO).toList();
   }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 public sealed interface Voting
     permits Majority, CastingVote, Hurdles, AllAye, Unanimity, VotingNotSet {
   /** Evaluates the poll. Invalid votes are left out of the count and refused with a reason. */
-  VoteVerdict judge(Poll poll);
+  VoteVerdict evaluate(Poll poll);
 
   /** Describes the rule. */
   String words();

@@ -17,26 +17,26 @@ public record VotingNotSet(Optional<Voting> recommended, boolean adopted) implem
   }
 
   @Override
-  public VoteVerdict judge(Poll poll) {
+  public VoteVerdict evaluate(Poll poll) {
     if (adopted && recommended.isPresent()) {
-      return recommended.get().judge(poll);
+      return recommended.get().evaluate(poll);
     }
     Tally tally = Tally.of(Electorate.members(), poll);
-    String votes = poll.votes().isEmpty() ? "" : " Recorded: " + tally.counts();
+    String votes = poll.votes().isEmpty() ? "" : " Recorded: " + tally.summary();
     return tally.verdict(
         VoteVerdict.State.NOT_SET,
-        NOT_SET + votes + recommended.map(voting -> would(voting, poll)).orElse(""));
+        NOT_SET + votes + recommended.map(voting -> recommendationResult(voting, poll)).orElse(""));
   }
 
-  private static String would(Voting voting, Poll poll) {
-    boolean met = voting.judge(poll).state() == VoteVerdict.State.CARRIED;
+  private static String recommendationResult(Voting voting, Poll poll) {
+    boolean met = voting.evaluate(poll).state() == VoteVerdict.State.CARRIED;
     return recommendation(voting)
         + (met ? " That would be met." : " That would not be met.")
         + " It binds only once the partnership adopts it.";
   }
 
   private static String recommendation(Voting voting) {
-    return " Recommended: " + Sentence.within(voting.words());
+    return " Recommended: " + Sentence.uncapitalise(voting.words());
   }
 
   @Override

@@ -34,13 +34,14 @@ class FileKindTest {
     "'<script>alert(1)</script>', page.html, TEXT, page.html.txt",
     "'<svg onload=x>', picture.svg, TEXT, picture.svg.txt"
   })
-  void whatever_it_is_called(String start, String name, FileKind kind, String named) {
+  void uses_the_content_regardless_of_the_name(
+      String start, String name, FileKind kind, String named) {
     assertEquals(Optional.of(kind), kind(start, name));
-    assertEquals(named, kind.named(name));
+    assertEquals(named, kind.withExtension(name));
   }
 
   @Test
-  void and_an_office_file_by_what_is_packed_in_it() {
+  void identifies_an_office_file_by_its_zip_entries() {
     String zip = "PK\3\4 [Content_Types].xml ";
     assertEquals(Optional.of(FileKind.WORD), kind(zip + "word/document.xml", "a.xlsx"));
     assertEquals(Optional.of(FileKind.EXCEL), kind(zip + "xl/workbook.xml", "a.xlsx"));
@@ -48,7 +49,7 @@ class FileKindTest {
   }
 
   @Test
-  void and_none_is_taken_that_runs() {
+  void rejects_executable_files() {
     assertEquals(Optional.empty(), kind("MZ\u0090\0\3", "report.pdf"));
     assertEquals(Optional.empty(), kind("\u007fELF\2\1", "report.txt"));
     assertEquals(Optional.of(FileKind.OLD_OFFICE), kind(OLD + " Word", "a.doc"));
@@ -60,22 +61,22 @@ class FileKindTest {
   }
 
   @Test
-  void and_as_locked_unless_only_a_file_within_it_is() {
+  void reports_a_file_as_locked_unless_only_an_embedded_file_is() {
     byte[] locked = office("EncryptedPackage");
     assertTrue(FileKind.isLocked(locked, locked.length));
     assertTrue(FileKind.OLD_OFFICE.mayBeLocked(locked, locked.length));
-    assertFalse(FileKind.OLD_OFFICE.opens(locked, locked.length));
+    assertFalse(FileKind.OLD_OFFICE.isReadable(locked, locked.length));
     for (String own : new String[] {"__properties_version1.0", "WordDocument", "Workbook"}) {
       byte[] around = office("EncryptedPackage", own);
-      assertTrue(FileKind.OLD_OFFICE.opens(around, around.length), own);
+      assertTrue(FileKind.OLD_OFFICE.isReadable(around, around.length), own);
     }
   }
 
   @Test
-  void and_whole_by_how_it_ends() {
-    assertTrue(FileKind.PDF.ends(bytes("... %%EOF\n")));
-    assertFalse(FileKind.PDF.ends(bytes("... endobj")));
-    assertTrue(FileKind.TEXT.ends(bytes("")));
+  void checks_completeness_by_the_last_bytes() {
+    assertTrue(FileKind.PDF.hasEndMarker(bytes("... %%EOF\n")));
+    assertFalse(FileKind.PDF.hasEndMarker(bytes("... endobj")));
+    assertTrue(FileKind.TEXT.hasEndMarker(bytes("")));
   }
 
   @ParameterizedTest
@@ -89,13 +90,13 @@ class FileKindTest {
     "'...', File",
     "'', File"
   })
-  void under_a_name_that_does_no_harm(String sent, String name) {
-    assertEquals(name, FileName.of(sent));
+  void sanitises_the_file_name(String sent, String name) {
+    assertEquals(name, FileNameSanitiser.of(sent));
   }
 
   @Test
-  void that_is_not_endless_and_keeps_its_ending() {
-    String name = FileName.of("😀".repeat(500) + ".pdf");
+  void truncates_a_long_name_and_keeps_its_extension() {
+    String name = FileNameSanitiser.of("😀".repeat(500) + ".pdf");
     assertEquals(150, name.codePointCount(0, name.length()));
     assertTrue(name.endsWith(".pdf"));
   }

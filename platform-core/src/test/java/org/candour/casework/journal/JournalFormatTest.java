@@ -19,7 +19,7 @@ import org.candour.body.Actor;
 import org.candour.body.AttendanceClass;
 import org.candour.body.Attendee;
 import org.candour.body.ChairTurn;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.body.SeatTerms;
 import org.candour.body.appointment.Deputises;
 import org.candour.body.appointment.Holding;
@@ -30,19 +30,19 @@ import org.candour.criteria.Answer;
 import org.candour.criteria.Finding;
 import org.candour.criteria.Value;
 import org.candour.journal.AttachedFile;
-import org.candour.journal.Basis;
+import org.candour.journal.EntryBasis;
 import org.candour.journal.EntryContent;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.*;
-import org.candour.journal.Mark;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.EntryMetadata;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.*;
 import org.candour.journal.Sitting;
-import org.candour.journal.Stamp;
 import org.candour.journal.Verdict;
 import org.candour.quorum.vote.Ballot;
 import org.candour.quorum.vote.Vote;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.time.On;
+import org.candour.time.AtInstant;
+import org.candour.time.OnDate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -51,13 +51,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The bytes of an entry")
 class JournalFormatTest {
-  private static final At NOW = new At(Instant.parse("2026-03-02T09:15:00.123456Z"));
+  private static final AtInstant NOW = new AtInstant(Instant.parse("2026-03-02T09:15:00.123456Z"));
   private static final PersonId MO = new PersonId("mo");
   private static final Map<String, Value> ANSWERS =
       Map.of(
           "yes", new Value.YesNo(true),
           "choice", new Value.Choice("one"),
-          "day", new Value.Moment(new On(LocalDate.of(2026, 3, 2))),
+          "day", new Value.Moment(new OnDate(LocalDate.of(2026, 3, 2))),
           "moment", new Value.Moment(NOW),
           "whole", new Value.Whole(3),
           "nobody-knows", new Value.NotKnown(),
@@ -66,7 +66,7 @@ class JournalFormatTest {
               new Value.Rows(
                   List.of(
                       Map.of(
-                          "born", new Value.Moment(new On(LocalDate.of(2019, 3, 4))),
+                          "born", new Value.Moment(new OnDate(LocalDate.of(2019, 3, 4))),
                           "kin", new Value.Choice("mother")),
                       Map.of("born", new Value.NotKnown()))));
   private static final Sitting SITTING =
@@ -86,7 +86,7 @@ class JournalFormatTest {
                   Optional.of("seat"),
                   Set.of("tag"),
                   AttendanceClass.MEMBER,
-                  Mode.REMOTE,
+                  MeetingMode.REMOTE,
                   "Inspector",
                   new SeatTerms("Seat", Optional.of("police"), 1, true, true))),
           List.of(new Vote(MO, "seat", Ballot.NO)),
@@ -95,7 +95,7 @@ class JournalFormatTest {
   private static final AttachedFile FILE =
       new AttachedFile("f1", "application/pdf", 312, "00ff", Optional.of(4L));
 
-  static Stream<Happening> everyKind() {
+  static Stream<JournalEvent> everyKind() {
     return Stream.of(
         new CaseOpened("NS-2026-0001"),
         new FactsRecorded(ANSWERS),
@@ -123,10 +123,10 @@ class JournalFormatTest {
         new SittingCalledOff("review-1", "decide", "panel", "m1", "i1"),
         new CaseSetAside(Optional.of("NS-2026-0001"), ANSWERS),
         new GoesByVersion(3, Set.of("review-1")),
-        new Happening.FileAttached(
+        new JournalEvent.FileAttached(
             Optional.of("review-1"), Optional.of("returns"), Optional.of("police"), FILE, ANSWERS),
-        new Happening.MeetingFileAttached("m1", FILE, ANSWERS),
-        new Happening.AgenciesAsked(
+        new JournalEvent.MeetingFileAttached("m1", FILE, ANSWERS),
+        new JournalEvent.AgenciesAsked(
             "review-1",
             "returns",
             Set.of("police"),
@@ -147,9 +147,9 @@ class JournalFormatTest {
         new ActionChanged(
             "action-1", "police", Optional.empty(), LocalDate.of(2026, 4, 1), ANSWERS),
         new ActionsReminded(Set.of("action-1")),
-        new Happening.NoticeSent("review-1", "notice", Set.of(MO)),
+        new JournalEvent.NoticeSent("review-1", "notice", Set.of(MO)),
         new ActionAnswered("action-1", true, ANSWERS),
-        new Happening.ProgramTold("c1", "cases.example.org", Set.of("case-referred"), true),
+        new JournalEvent.ProgramTold("c1", "cases.example.org", Set.of("case-referred"), true),
         new DatabaseRestored("r1", NOW.instant(), 4, 7, "00ff"),
         new TakesPart("police", MO, true),
         new TakesPartNoLonger("police", MO),
@@ -160,11 +160,14 @@ class JournalFormatTest {
         new AccessGiven(MO, LocalDate.of(2026, 4, 1), ANSWERS),
         new AccessRefused(MO, ANSWERS),
         new AccessEnded(MO, ANSWERS),
-        new Happening.AnswerAgreed(
-            MO, Happening.AnswerAgreed.Reply.GIVE, Optional.of(LocalDate.of(2026, 4, 1)), ANSWERS),
+        new JournalEvent.AnswerAgreed(
+            MO,
+            JournalEvent.AnswerAgreed.Reply.GIVE,
+            Optional.of(LocalDate.of(2026, 4, 1)),
+            ANSWERS),
         new Invited("m1", "i1", MO),
         new InvitationEnded("m1", "i1", MO),
-        new MeetingCalled("m1", NOW, Mode.IN_ROOM),
+        new MeetingCalled("m1", NOW, MeetingMode.IN_ROOM),
         new MeetingMoved("m1", NOW),
         new MeetingCalledOff("m1", ANSWERS),
         new MeetingLinked("m1", ANSWERS),
@@ -178,20 +181,20 @@ class JournalFormatTest {
             Optional.of("police"),
             Optional.empty(),
             AttendanceClass.DEPUTY,
-            Mode.IN_ROOM),
+            MeetingMode.IN_ROOM),
         new Departed("m1", MO),
         new ChairTaken("m1", MO),
         new InterestDeclared("m1", "i1", MO),
         new ItemConcluded("m1", "i1", "review"),
         new DutyDone("audit", ANSWERS),
         new PersonNamed(MO, ANSWERS),
-        new Happening.PersonInvited(new PersonId("invited 1")),
-        new Happening.InvitationAccepted(new PersonId("invited 1"), MO),
-        new Happening.InvitationWithdrawn(new PersonId("invited 1")),
-        new Happening.AccountConfirmationRequested(new PersonId("invited 1"), MO, true, ANSWERS),
-        new Happening.AccountConfirmed(7),
-        new Happening.AccountDeclined(7),
-        new Happening.HowToReach(MO, ANSWERS),
+        new JournalEvent.PersonInvited(new PersonId("invited 1")),
+        new JournalEvent.InvitationAccepted(new PersonId("invited 1"), MO),
+        new JournalEvent.InvitationWithdrawn(new PersonId("invited 1")),
+        new JournalEvent.AccountConfirmationRequested(new PersonId("invited 1"), MO, true, ANSWERS),
+        new JournalEvent.AccountConfirmed(7),
+        new JournalEvent.AccountDeclined(7),
+        new JournalEvent.HowToReach(MO, ANSWERS),
         new Appointed(
             "a1",
             MO,
@@ -217,15 +220,15 @@ class JournalFormatTest {
         new PolicyWithdrawn(3, "00ff", ANSWERS),
         new ReadingConfirmed("NS-H-1", "Working days"),
         new DaysClosed(LocalDate.of(2026, 12, 24), LocalDate.of(2026, 12, 31), "Staff training"),
-        new Happening.HoldPlaced(Optional.of("m1"), Optional.empty(), ANSWERS),
-        new Happening.HoldLifted(Optional.empty(), Optional.of(new PersonId("mo")), ANSWERS),
-        new Happening.RetentionEnded(Optional.empty(), Optional.empty()),
+        new JournalEvent.HoldPlaced(Optional.of("m1"), Optional.empty(), ANSWERS),
+        new JournalEvent.HoldLifted(Optional.empty(), Optional.of(new PersonId("mo")), ANSWERS),
+        new JournalEvent.RetentionEnded(Optional.empty(), Optional.empty()),
         new DaysOpened(7, false, ANSWERS),
         new DaysAnswered(8, true, ANSWERS));
   }
 
   @Test
-  void hold_whatever_can_be_held() {
+  void cover_everything_an_entry_can_contain() {
     for (Holding holding :
         List.of(
             new HoldsPost("inspector"),
@@ -246,11 +249,13 @@ class JournalFormatTest {
     }
   }
 
-  private static EntryContent content(Happening what) {
+  private static EntryContent content(JournalEvent event) {
     Verdict verdict =
         new Verdict(
             false,
-            List.of(new Mark(Mark.Kind.LATE, Optional.of("NS-H-1"), "Done after it was due.")),
+            List.of(
+                new EntryFlag(
+                    EntryFlag.Kind.LATE, Optional.of("NS-H-1"), "Done after it was due.")),
             Map.of(
                 "NS-E-1",
                 new Finding(
@@ -258,14 +263,15 @@ class JournalFormatTest {
                     Answer.NOT_KNOWN,
                     List.of(new Finding("The child died", Answer.NOT_KNOWN, List.of())))));
     return new EntryContent(
-        new Stamp(NOW, NOW.instant(), new Actor(MO, "Business manager"), Basis.REPORT, 4, 2),
-        what,
+        new EntryMetadata(
+            NOW, NOW.instant(), new Actor(MO, "Business manager"), EntryBasis.REPORT, 4, 2),
+        event,
         verdict);
   }
 
   @Test
-  void of_a_sitting_say_how_many_held_each_seat_only_where_that_was_said() {
-    Sitting said =
+  void of_a_sitting_include_seat_holder_counts_only_when_given() {
+    Sitting sitting =
         new Sitting(
             "panel",
             "m1",
@@ -279,7 +285,7 @@ class JournalFormatTest {
             Map.of("seat", 2),
             Set.of(ChairTurn.ofPost("head")));
     EntryContent with =
-        content(new AttendanceCorrected("review-1", "decide", "panel", "m1", "i1", said));
+        content(new AttendanceCorrected("review-1", "decide", "panel", "m1", "i1", sitting));
     EntryContent without =
         content(new AttendanceCorrected("review-1", "decide", "panel", "m1", "i1", SITTING));
     assertEquals(with, JournalFormat.read(JournalFormat.write(with), JournalFormat.NUMBER));
@@ -293,20 +299,20 @@ class JournalFormatTest {
 
   @ParameterizedTest
   @MethodSource("everyKind")
-  void read_back_as_they_were_written(Happening what) {
-    EntryContent content = content(what);
+  void read_back_as_they_were_written(JournalEvent event) {
+    EntryContent content = content(event);
     assertEquals(content, JournalFormat.read(JournalFormat.write(content), JournalFormat.NUMBER));
   }
 
   /** Covers the stored form that has no meeting field. */
   @Test
-  void of_a_disagreement_without_a_meeting_read_as_resting_on_none() {
-    for (Happening what :
+  void of_a_disagreement_without_a_meeting_field_read_as_having_no_meeting() {
+    for (JournalEvent event :
         List.of(
             new DisagreementEscalated("review-1", "decide", 2, Map.of(), Optional.empty()),
             new DisagreementSettled(
                 "review-1", "decide", "review", Map.of(), Optional.empty(), Optional.empty()))) {
-      EntryContent content = content(what);
+      EntryContent content = content(event);
       String older = text(content).replace(",\"sitting\":null", "").replace(",\"adopts\":null", "");
       assertFalse(older.contains("sitting") || older.contains("adopts"), older);
       byte[] stored = older.getBytes(StandardCharsets.UTF_8);
@@ -317,7 +323,7 @@ class JournalFormatTest {
   @Test
   void are_known_for_every_kind_of_entry() {
     Set<Class<?>> tried = everyKind().map(Object::getClass).collect(Collectors.toSet());
-    assertEquals(Set.copyOf(Arrays.asList(Happening.class.getPermittedSubclasses())), tried);
+    assertEquals(Set.copyOf(Arrays.asList(JournalEvent.class.getPermittedSubclasses())), tried);
   }
 
   @Test
@@ -329,7 +335,7 @@ class JournalFormatTest {
   @Nested
   class Of_a_personal_value {
     @Test
-    void hold_its_commitment_and_not_its_content() {
+    void contain_its_salted_hash_and_not_its_content() {
       Value personal = new Value.Personal("v1", "abcd", new Value.Text("Invented Name"));
       String written =
           new String(
@@ -340,7 +346,7 @@ class JournalFormatTest {
     }
 
     @Test
-    void read_back_as_erased_until_the_value_is_put_in() {
+    void read_back_as_erased_until_the_value_is_restored() {
       Value personal = new Value.Personal("v1", "abcd", new Value.Text("Invented Name"));
       byte[] written = JournalFormat.write(content(new FactsRecorded(Map.of("name", personal))));
       assertEquals(

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A deadline is stored")
 class JournalWriterTest {
   @Test
-  void by_the_entry_it_is_counted_from_and_its_moment() {
+  void with_its_anchor_entry_and_timestamp() {
     assertEquals(
         "7@2026-01-15T00:00:00Z",
         JournalWriter.occurrence(7, Instant.parse("2026-01-15T00:00:00Z")));

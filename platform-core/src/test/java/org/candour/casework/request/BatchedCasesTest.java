@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.casework.store.CaseRow;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +38,7 @@ class BatchedCasesTest {
         "open",
         Optional.empty(),
         now,
-        Octets.utf8(""),
+        ByteString.utf8(""),
         "");
   }
 

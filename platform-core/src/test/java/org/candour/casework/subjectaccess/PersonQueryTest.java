@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.criteria.WhoItIsAbout;
+import org.candour.criteria.CaseSubject;
 import org.candour.printing.Passage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -42,9 +42,9 @@ class PersonQueryTest {
 
   @Test
   void does_not_take_a_namesake_with_another_date_of_birth_for_the_person() {
-    assertThat(QUERY.isSubject(new WhoItIsAbout(List.of("Jo Li"), Optional.of("4 May 1988"))))
+    assertThat(QUERY.isSubject(new CaseSubject(List.of("Jo Li"), Optional.of("4 May 1988"))))
         .isTrue();
-    assertThat(QUERY.isSubject(new WhoItIsAbout(List.of("Jo Li"), Optional.of("4 May 2019"))))
+    assertThat(QUERY.isSubject(new CaseSubject(List.of("Jo Li"), Optional.of("4 May 2019"))))
         .isFalse();
   }
 

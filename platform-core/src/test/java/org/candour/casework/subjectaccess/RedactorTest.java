@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.printing.GeneratedPaper;
 import org.candour.printing.Passage;
-import org.candour.printing.WrittenPaper;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,8 +56,9 @@ class RedactorTest {
             new Passage.Table("Reed", List.of("Reed"), List.of(List.of("Reed"))));
     assertThat(passages).hasSameSizeAs(Passage.class.getPermittedSubclasses());
 
-    WrittenPaper redacted =
-        new Redactor(List.of("Sam Reed"), REQUESTER).redact(new WrittenPaper("Reed", "", passages));
+    GeneratedPaper redacted =
+        new Redactor(List.of("Sam Reed"), REQUESTER)
+            .redact(new GeneratedPaper("Reed", "", passages));
 
     assertThat(redacted.toString()).doesNotContain("Reed");
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.stream.Stream;
-import org.candour.journal.Happening;
+import org.candour.journal.JournalEvent;
 import org.junit.jupiter.api.Test;
 
 class AudiencesTest {
@@ -16,7 +16,7 @@ class AudiencesTest {
 
   @Test
   void every_kind_of_journal_entry_has_an_audience() {
-    assertThat(kinds(Happening.class)).isNotEmpty().allSatisfy(Audiences::of);
+    assertThat(kinds(JournalEvent.class)).isNotEmpty().allSatisfy(Audiences::of);
   }
 
   @Test

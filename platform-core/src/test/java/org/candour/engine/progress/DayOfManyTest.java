@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.time.Counting;
+import org.candour.time.CountingConvention;
 import org.candour.time.Days;
+import org.candour.time.DeadlineCalculation;
 import org.candour.time.Hours;
 import org.candour.time.Limit;
-import org.candour.time.On;
-import org.candour.time.Reckoning;
+import org.candour.time.OnDate;
 import org.candour.time.WorkingCalendar;
 import org.candour.time.WorkingDays;
 import org.junit.jupiter.api.DisplayName;
@@ -23,23 +23,23 @@ class DayOfManyTest {
       new WorkingCalendar("england-and-wales", 1, Map.of(), LocalDate.of(2028, 12, 31));
 
   private static Optional<String> on(LocalDate today, Limit limit) {
-    Reckoning its = limit.from(new On(MONDAY), CALENDAR);
-    return Lateness.dayOf(its, its.day(), today);
+    DeadlineCalculation deadlineCalculation = limit.from(new OnDate(MONDAY), CALENDAR);
+    return Lateness.dayOf(deadlineCalculation, deadlineCalculation.day(), today);
   }
 
   @Test
   void is_counted_in_the_unit_of_the_limit() {
-    Limit fifteen = new WorkingDays(15, Counting.RECEIPT_IS_DAY_0);
+    Limit fifteen = new WorkingDays(15, CountingConvention.RECEIPT_IS_DAY_0);
     assertEquals(Optional.of("Day 0 of 15 working days"), on(MONDAY, fifteen));
     assertEquals(Optional.of("Day 14 of 15 working days"), on(LocalDate.of(2026, 1, 23), fifteen));
     assertEquals(Optional.of("Day 14 of 15 working days"), on(LocalDate.of(2026, 1, 25), fifteen));
-    Limit inclusive = new WorkingDays(15, Counting.RECEIPT_IS_DAY_1);
+    Limit inclusive = new WorkingDays(15, CountingConvention.RECEIPT_IS_DAY_1);
     assertEquals(Optional.of("Day 1 of 15 working days"), on(MONDAY, inclusive));
     assertEquals(Optional.of("Day 3 of 7 days"), on(MONDAY.plusDays(3), new Days(7)));
   }
 
   @Test
-  void says_nothing_once_it_is_over_or_runs_to_the_hour() {
+  void is_absent_after_the_deadline_or_for_a_limit_in_hours() {
     assertEquals(Optional.empty(), on(MONDAY.plusDays(8), new Days(7)));
     assertEquals(Optional.empty(), on(MONDAY, new Hours(24)));
   }

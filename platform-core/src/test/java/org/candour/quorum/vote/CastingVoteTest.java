@@ -1,7 +1,7 @@
 package org.candour.quorum.vote;
 
-import static org.candour.quorum.Someone.inSeat;
-import static org.candour.quorum.Someone.remote;
+import static org.candour.quorum.AttendeeFixtures.inSeat;
+import static org.candour.quorum.AttendeeFixtures.remote;
 import static org.candour.quorum.vote.Ballot.AYE;
 import static org.candour.quorum.vote.Ballot.NO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -16,7 +16,7 @@ import org.candour.body.Attendee;
 import org.candour.criteria.Criterion;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Value;
-import org.candour.quorum.Table;
+import org.candour.quorum.VotingScenario;
 import org.candour.quorum.vote.CastingVote.How;
 import org.candour.quorum.vote.VoteVerdict.State;
 import org.candour.rule.Reason;
@@ -28,15 +28,17 @@ import org.junit.jupiter.api.Test;
 class CastingVoteTest {
   private final Attendee chair = inSeat("chair");
   private final Attendee police = inSeat("police");
-  private final Table tie = Table.of(chair, police).votes(chair, NO).votes(police, AYE);
+  private final VotingScenario tie =
+      VotingScenario.of(chair, police).votes(chair, NO).votes(police, AYE);
 
   private static Voting rule(How how) {
     return new CastingVote(Electorate.members(), how, Map.of("financial", "financial business"));
   }
 
-  private VoteVerdict judge(Table table, How how, Optional<Attendee> chairs, String business) {
+  private VoteVerdict evaluate(
+      VotingScenario table, How how, Optional<Attendee> chairs, String business) {
     return rule(how)
-        .judge(
+        .evaluate(
             new Poll(
                 table.seats(),
                 table.present(),
@@ -45,7 +47,7 @@ class CastingVoteTest {
                 Optional.of(business)));
   }
 
-  private Table casting(Attendee by, Ballot ballot) {
+  private VotingScenario casting(Attendee by, Ballot ballot) {
     return tie.cast(Vote.casting(by.person(), ballot));
   }
 
@@ -54,7 +56,7 @@ class CastingVoteTest {
     @Test
     void the_chair_carries_what_they_voted_against_as_a_member() {
       VoteVerdict verdict =
-          judge(casting(chair, AYE), How.SECOND_VOTE, Optional.of(chair), "ordinary");
+          evaluate(casting(chair, AYE), How.SECOND_VOTE, Optional.of(chair), "ordinary");
       assertEquals(State.CARRIED, verdict.state());
       assertEquals(
           "Carried: 1 for, 1 against, a tie, settled by the chair's casting vote.", verdict.says());
@@ -62,15 +64,15 @@ class CastingVoteTest {
     }
 
     @Test
-    void or_lets_it_fall() {
+    void or_defeats_it() {
       assertEquals(
           State.NOT_CARRIED,
-          judge(casting(chair, NO), How.SECOND_VOTE, Optional.of(chair), "ordinary").state());
+          evaluate(casting(chair, NO), How.SECOND_VOTE, Optional.of(chair), "ordinary").state());
     }
 
     @Test
     void until_it_is_given_nothing_is_carried() {
-      VoteVerdict verdict = judge(tie, How.SECOND_VOTE, Optional.of(chair), "ordinary");
+      VoteVerdict verdict = evaluate(tie, How.SECOND_VOTE, Optional.of(chair), "ordinary");
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
           "Not carried: 1 for, 1 against, a tie. The chair may settle it, and has not.",
@@ -78,9 +80,9 @@ class CastingVoteTest {
     }
 
     @Test
-    void nobody_but_the_chair_has_one() {
+    void only_the_chair_has_one() {
       VoteVerdict verdict =
-          judge(casting(police, AYE), How.SECOND_VOTE, Optional.of(chair), "ordinary");
+          evaluate(casting(police, AYE), How.SECOND_VOTE, Optional.of(chair), "ordinary");
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
           List.of("Only whoever chairs has a casting vote."),
@@ -90,7 +92,7 @@ class CastingVoteTest {
     @Test
     void there_is_none_on_the_business_that_is_named() {
       VoteVerdict verdict =
-          judge(casting(chair, AYE), How.SECOND_VOTE, Optional.of(chair), "financial");
+          evaluate(casting(chair, AYE), How.SECOND_VOTE, Optional.of(chair), "financial");
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertTrue(verdict.says().endsWith("The chair has no casting vote on financial business."));
       assertEquals(1, verdict.refused().size());
@@ -99,7 +101,7 @@ class CastingVoteTest {
     @Test
     void there_is_none_without_a_tie() {
       VoteVerdict verdict =
-          judge(
+          evaluate(
               casting(chair, AYE).votes(chair, AYE).cast(Vote.casting(chair.person(), NO)),
               How.SECOND_VOTE,
               Optional.of(chair),
@@ -110,28 +112,28 @@ class CastingVoteTest {
     }
 
     @Test
-    void nobody_has_one_while_it_is_not_recorded_who_chairs() {
+    void there_is_none_until_the_chair_is_recorded() {
       assertEquals(
           State.NOT_CARRIED,
-          judge(casting(chair, AYE), How.SECOND_VOTE, Optional.empty(), "ordinary").state());
+          evaluate(casting(chair, AYE), How.SECOND_VOTE, Optional.empty(), "ordinary").state());
     }
   }
 
   @Nested
   class By_their_own_vote {
     @Test
-    void the_side_the_chair_is_on_has_it() {
+    void the_side_of_the_chair_wins() {
       assertEquals(
-          State.CARRIED, judge(tie, How.OWN_VOTE, Optional.of(police), "ordinary").state());
+          State.CARRIED, evaluate(tie, How.OWN_VOTE, Optional.of(police), "ordinary").state());
       assertEquals(
-          State.NOT_CARRIED, judge(tie, How.OWN_VOTE, Optional.of(chair), "ordinary").state());
+          State.NOT_CARRIED, evaluate(tie, How.OWN_VOTE, Optional.of(chair), "ordinary").state());
     }
 
     @Test
     void a_second_vote_is_refused() {
       assertEquals(
           "The chair's own vote settles a tie; there is no second one.",
-          judge(casting(chair, AYE), How.OWN_VOTE, Optional.of(chair), "ordinary")
+          evaluate(casting(chair, AYE), How.OWN_VOTE, Optional.of(chair), "ordinary")
               .refused()
               .get(0)
               .says());
@@ -141,12 +143,12 @@ class CastingVoteTest {
   @Test
   void is_for_some_cases_only_where_the_rule_says_so() {
     Criterion grave = new Criterion.FactIs("grave", Set.of("yes"), "It is grave");
-    CastingVote some =
+    CastingVote castingVote =
         new CastingVote(Electorate.members(), How.SECOND_VOTE, Map.of(), Optional.of(grave));
-    assertTrue(some.givesSecondVote(Optional.empty(), grave(true)));
-    assertFalse(some.givesSecondVote(Optional.empty(), grave(false)));
-    assertFalse(some.givesSecondVote(Optional.empty(), Facts.none()));
-    assertTrue(some.words().endsWith("and in some cases only."), some.words());
+    assertTrue(castingVote.givesSecondVote(Optional.empty(), grave(true)));
+    assertFalse(castingVote.givesSecondVote(Optional.empty(), grave(false)));
+    assertFalse(castingVote.givesSecondVote(Optional.empty(), Facts.none()));
+    assertTrue(castingVote.words().endsWith("and in some cases only."), castingVote.words());
   }
 
   private static Facts grave(boolean yes) {
@@ -157,9 +159,9 @@ class CastingVoteTest {
   void a_chair_who_must_vote_in_the_room_has_none_from_elsewhere() {
     Voting inTheRoom = new CastingVote(Electorate.members().inTheRoom(), How.SECOND_VOTE, Map.of());
     Attendee away = remote(inSeat("leader"));
-    Table table = tie.with(away).cast(Vote.casting(away.person(), AYE));
+    VotingScenario table = tie.with(away).cast(Vote.casting(away.person(), AYE));
     VoteVerdict verdict =
-        inTheRoom.judge(
+        inTheRoom.evaluate(
             new Poll(
                 table.seats(),
                 table.present(),
@@ -173,7 +175,7 @@ class CastingVoteTest {
   @Test
   void where_the_rule_gives_none_it_is_refused() {
     VoteVerdict verdict =
-        casting(chair, AYE).judge(new Majority(Electorate.members(), Majority.Among.VOTING));
+        casting(chair, AYE).evaluate(new Majority(Electorate.members(), Majority.Among.VOTING));
     assertEquals(State.NOT_CARRIED, verdict.state());
     assertEquals("Nobody has a casting vote here.", verdict.refused().get(0).says());
   }

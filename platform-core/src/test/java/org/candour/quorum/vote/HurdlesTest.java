@@ -1,6 +1,6 @@
 package org.candour.quorum.vote;
 
-import static org.candour.quorum.Someone.inSeat;
+import static org.candour.quorum.AttendeeFixtures.inSeat;
 import static org.candour.quorum.vote.Ballot.ABSTAIN;
 import static org.candour.quorum.vote.Ballot.AYE;
 import static org.candour.quorum.vote.Ballot.NO;
@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import org.candour.body.Attendee;
-import org.candour.quorum.Bar;
 import org.candour.quorum.SeatClass;
-import org.candour.quorum.Table;
+import org.candour.quorum.Threshold;
+import org.candour.quorum.VotingScenario;
 import org.candour.quorum.vote.Majority.Among;
 import org.candour.quorum.vote.VoteVerdict.State;
 import org.junit.jupiter.api.DisplayName;
@@ -30,7 +30,7 @@ class HurdlesTest {
   private final Attendee school = inSeat("school");
   private final Map<String, Integer> weights =
       Map.of("council", 50, "police", 20, "health", 20, "fire", 5, "school", 5);
-  private final Table table = Table.of(council, police, health, fire, school);
+  private final VotingScenario table = VotingScenario.of(council, police, health, fire, school);
 
   private Voting among(Among among) {
     return new Hurdles(
@@ -38,8 +38,8 @@ class HurdlesTest {
         weights,
         among,
         List.of(
-            new Hurdle(Bar.atLeast(2, 3), SeatClass.every(), true),
-            new Hurdle(Bar.moreThan(1, 2), SeatClass.every(), false)));
+            new Hurdle(Threshold.atLeast(2, 3), SeatClass.every(), true),
+            new Hurdle(Threshold.moreThan(1, 2), SeatClass.every(), false)));
   }
 
   private final Voting voting = among(Among.ELECTORATE);
@@ -47,7 +47,7 @@ class HurdlesTest {
   @Test
   void carries_when_both_are_cleared() {
     VoteVerdict verdict =
-        table.all(NO).votes(council, AYE).votes(police, AYE).votes(fire, AYE).judge(voting);
+        table.all(NO).votes(council, AYE).votes(police, AYE).votes(fire, AYE).evaluate(voting);
     assertEquals(State.CARRIED, verdict.state());
     assertEquals(
         "Carried: 3 for, 2 against (Member of health and Member of school). The weight for it: 75"
@@ -57,43 +57,44 @@ class HurdlesTest {
 
   @Test
   void fails_on_the_people_when_two_heavy_ones_are_alone() {
-    VoteVerdict verdict = table.all(NO).votes(council, AYE).votes(police, AYE).judge(voting);
+    VoteVerdict verdict = table.all(NO).votes(council, AYE).votes(police, AYE).evaluate(voting);
     assertEquals(State.NOT_CARRIED, verdict.state());
     assertTrue(verdict.says().endsWith("The people for it: 2 of 5, and 3 is needed."));
   }
 
   @Test
   void fails_on_the_weight_when_everybody_else_outnumbers_the_council() {
-    VoteVerdict verdict = table.all(AYE).votes(council, NO).judge(voting);
+    VoteVerdict verdict = table.all(AYE).votes(council, NO).evaluate(voting);
     assertEquals(State.NOT_CARRIED, verdict.state());
     assertTrue(verdict.says().contains("The weight for it: 50 of 100, and 67 is needed."));
   }
 
   @Nested
   class An_absence {
-    private final Table three =
+    private final VotingScenario three =
         table.without(health).without(school).votes(council, AYE).votes(police, AYE);
 
     @Test
     void counts_against_it_among_the_membership() {
-      assertEquals(State.NOT_CARRIED, three.votes(fire, NO).judge(voting).state());
+      assertEquals(State.NOT_CARRIED, three.votes(fire, NO).evaluate(voting).state());
     }
 
     @Test
     void does_not_count_among_those_voting() {
-      assertEquals(State.CARRIED, three.votes(fire, NO).judge(among(Among.VOTING)).state());
+      assertEquals(State.CARRIED, three.votes(fire, NO).evaluate(among(Among.VOTING)).state());
     }
 
     @Test
     void nor_among_those_present_where_an_abstention_does() {
-      assertEquals(State.CARRIED, three.votes(fire, ABSTAIN).judge(among(Among.PRESENT)).state());
+      assertEquals(
+          State.CARRIED, three.votes(fire, ABSTAIN).evaluate(among(Among.PRESENT)).state());
       assertEquals(
           State.NOT_CARRIED,
           table
               .all(ABSTAIN)
               .votes(council, AYE)
               .votes(police, AYE)
-              .judge(among(Among.PRESENT))
+              .evaluate(among(Among.PRESENT))
               .state());
     }
   }
@@ -106,19 +107,20 @@ class HurdlesTest {
             Map.of(),
             Among.ELECTORATE,
             List.of(
-                new Hurdle(Bar.atLeast(1, 1), SeatClass.tagged(FUNDER, "the funders"), false),
-                new Hurdle(Bar.atLeast(1, 2), SeatClass.others(FUNDER, "the funders"), false)));
-    assertEquals(State.CARRIED, table.all(AYE).votes(school, NO).judge(each).state());
-    assertEquals(State.NOT_CARRIED, table.all(AYE).votes(police, NO).judge(each).state());
+                new Hurdle(Threshold.atLeast(1, 1), SeatClass.tagged(FUNDER, "the funders"), false),
+                new Hurdle(
+                    Threshold.atLeast(1, 2), SeatClass.others(FUNDER, "the funders"), false)));
+    assertEquals(State.CARRIED, table.all(AYE).votes(school, NO).evaluate(each).state());
+    assertEquals(State.NOT_CARRIED, table.all(AYE).votes(police, NO).evaluate(each).state());
   }
 
   @Test
-  void nothing_is_carried_by_nobody() {
-    assertEquals(State.NOT_CARRIED, table.judge(among(Among.VOTING)).state());
+  void nothing_carries_without_votes() {
+    assertEquals(State.NOT_CARRIED, table.evaluate(among(Among.VOTING)).state());
   }
 
   @Test
-  void what_it_asks_for_is_said() {
+  void the_requirement_is_described() {
     assertEquals(
         "Members vote; needed: at least two thirds of the weight and more than half of the people,"
             + " of the membership.",
@@ -126,9 +128,9 @@ class HurdlesTest {
   }
 
   @Test
-  void a_number_that_all_together_do_not_weigh_is_out_of_reach() {
-    assertTrue(Bar.number(100).inReachOf(100));
-    assertFalse(Bar.number(101).inReachOf(100));
-    assertFalse(Bar.atLeast(1, 2).inReachOf(0));
+  void a_threshold_above_the_total_weight_is_unreachable() {
+    assertTrue(Threshold.number(100).isReachableBy(100));
+    assertFalse(Threshold.number(101).isReachableBy(100));
+    assertFalse(Threshold.atLeast(1, 2).isReachableBy(0));
   }
 }

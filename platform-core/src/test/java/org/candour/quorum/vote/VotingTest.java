@@ -1,8 +1,8 @@
 package org.candour.quorum.vote;
 
-import static org.candour.quorum.Someone.deputyOf;
-import static org.candour.quorum.Someone.inSeat;
-import static org.candour.quorum.Someone.named;
+import static org.candour.quorum.AttendeeFixtures.deputyOf;
+import static org.candour.quorum.AttendeeFixtures.inSeat;
+import static org.candour.quorum.AttendeeFixtures.named;
 import static org.candour.quorum.vote.Ballot.ABSTAIN;
 import static org.candour.quorum.vote.Ballot.AYE;
 import static org.candour.quorum.vote.Ballot.NO;
@@ -15,8 +15,8 @@ import java.util.Set;
 import org.candour.body.AttendanceClass;
 import org.candour.body.Attendee;
 import org.candour.body.Seat;
-import org.candour.quorum.Someone;
-import org.candour.quorum.Table;
+import org.candour.quorum.AttendeeFixtures;
+import org.candour.quorum.VotingScenario;
 import org.candour.quorum.vote.Majority.Among;
 import org.candour.quorum.vote.VoteVerdict.State;
 import org.candour.rule.Reason;
@@ -32,7 +32,7 @@ class VotingTest {
   private static final Attendee POLICE = inSeat("police");
   private static final Attendee HOSPITAL = inSeat("hospital");
 
-  private final Table table = Table.of(COUNCIL, HEALTH, POLICE, HOSPITAL);
+  private final VotingScenario table = VotingScenario.of(COUNCIL, HEALTH, POLICE, HOSPITAL);
 
   private static Voting majority(Among among) {
     return new Majority(Electorate.members(), among);
@@ -44,11 +44,11 @@ class VotingTest {
     @Test
     void of_three_partners_closes_a_dispute_two_to_one_and_the_dissent_is_named() {
       VoteVerdict verdict =
-          Table.of(COUNCIL, HEALTH, POLICE)
+          VotingScenario.of(COUNCIL, HEALTH, POLICE)
               .votes(COUNCIL, AYE)
               .votes(HEALTH, AYE)
               .votes(POLICE, NO)
-              .judge(majority(Among.PRESENT));
+              .evaluate(majority(Among.PRESENT));
       assertEquals(State.CARRIED, verdict.state());
       assertEquals(
           "Carried: 2 for, 1 against (Member of police). Needed: more than half of those present"
@@ -60,28 +60,30 @@ class VotingTest {
     @Test
     void is_not_reached_by_a_tie() {
       VoteVerdict verdict =
-          table.votes(COUNCIL, AYE).votes(HEALTH, NO).judge(majority(Among.VOTING));
+          table.votes(COUNCIL, AYE).votes(HEALTH, NO).evaluate(majority(Among.VOTING));
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertTrue(verdict.says().contains("It is a tie."));
     }
 
     @Test
     void of_those_voting_leaves_abstentions_out() {
-      Table votes = table.votes(COUNCIL, AYE).votes(HEALTH, ABSTAIN).votes(POLICE, ABSTAIN);
-      assertEquals(State.CARRIED, votes.judge(majority(Among.VOTING)).state());
-      assertEquals(State.NOT_CARRIED, votes.judge(majority(Among.PRESENT)).state());
+      VotingScenario votes =
+          table.votes(COUNCIL, AYE).votes(HEALTH, ABSTAIN).votes(POLICE, ABSTAIN);
+      assertEquals(State.CARRIED, votes.evaluate(majority(Among.VOTING)).state());
+      assertEquals(State.NOT_CARRIED, votes.evaluate(majority(Among.PRESENT)).state());
     }
 
     @Test
     void of_the_membership_counts_an_absence_as_no_aye() {
-      Table votes = table.without(HOSPITAL).without(POLICE).votes(COUNCIL, AYE).votes(HEALTH, AYE);
-      assertEquals(State.CARRIED, votes.judge(majority(Among.PRESENT)).state());
-      assertEquals(State.NOT_CARRIED, votes.judge(majority(Among.ELECTORATE)).state());
+      VotingScenario votes =
+          table.without(HOSPITAL).without(POLICE).votes(COUNCIL, AYE).votes(HEALTH, AYE);
+      assertEquals(State.CARRIED, votes.evaluate(majority(Among.PRESENT)).state());
+      assertEquals(State.NOT_CARRIED, votes.evaluate(majority(Among.ELECTORATE)).state());
     }
 
     @Test
-    void is_not_reached_when_nobody_votes() {
-      VoteVerdict verdict = table.judge(majority(Among.VOTING));
+    void is_not_reached_without_votes() {
+      VoteVerdict verdict = table.evaluate(majority(Among.VOTING));
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals("Not carried: 0 for, 0 against. Nobody has voted.", verdict.says());
       assertEquals(4, verdict.notVoted().size());
@@ -102,14 +104,14 @@ class VotingTest {
 
     @Test
     void is_reached_when_everybody_present_agrees() {
-      VoteVerdict verdict = table.without(HOSPITAL).all(AYE).judge(agreement);
+      VoteVerdict verdict = table.without(HOSPITAL).all(AYE).evaluate(agreement);
       assertEquals(State.CARRIED, verdict.state());
       assertEquals("Agreed by all present: 3 for, 0 against.", verdict.says());
     }
 
     @Test
-    void one_disagreement_goes_up_and_is_not_voted_down() {
-      VoteVerdict verdict = table.all(AYE).votes(POLICE, NO).judge(agreement);
+    void one_disagreement_is_escalated_and_not_outvoted() {
+      VoteVerdict verdict = table.all(AYE).votes(POLICE, NO).evaluate(agreement);
       assertEquals(State.DISAGREEMENT, verdict.state());
       assertEquals(
           "No agreement: Member of police disagrees. 3 for, 1 against (Member of police).",
@@ -118,8 +120,9 @@ class VotingTest {
     }
 
     @Test
-    void is_not_reached_while_somebody_has_not_answered() {
-      VoteVerdict verdict = table.all(AYE).votes(POLICE, ABSTAIN).silent(COUNCIL).judge(agreement);
+    void is_not_reached_while_a_member_has_not_answered() {
+      VoteVerdict verdict =
+          table.all(AYE).votes(POLICE, ABSTAIN).silent(COUNCIL).evaluate(agreement);
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
           "Not agreed yet: 2 for, 0 against, 1 abstained. Not answered: Member of council.",
@@ -127,8 +130,8 @@ class VotingTest {
     }
 
     @Test
-    void nobody_present_agrees_to_nothing() {
-      assertEquals(State.NOT_CARRIED, Table.of().judge(agreement).state());
+    void is_not_reached_with_no_attendees() {
+      assertEquals(State.NOT_CARRIED, VotingScenario.of().evaluate(agreement).state());
     }
 
     @Test
@@ -143,7 +146,7 @@ class VotingTest {
     @Test
     void keeps_the_votes_and_the_dissent_all_the_same() {
       VoteVerdict verdict =
-          table.votes(COUNCIL, AYE).votes(POLICE, NO).judge(VotingNotSet.silent());
+          table.votes(COUNCIL, AYE).votes(POLICE, NO).evaluate(VotingNotSet.silent());
       assertEquals(State.NOT_SET, verdict.state());
       assertEquals(
           "How this body decides is not set by this framework. Recorded: 1 for, 1 against (Member"
@@ -159,7 +162,7 @@ class VotingTest {
           "How this body decides is not set by this framework. Recorded: 4 for, 0 against."
               + " Recommended: agreement of all members present. That would be met. It binds only"
               + " once the partnership adopts it.",
-          table.all(AYE).judge(voting).says());
+          table.all(AYE).evaluate(voting).says());
       assertEquals(
           "How this body decides is not set by this framework. Recommended: agreement of all"
               + " members present.",
@@ -169,7 +172,7 @@ class VotingTest {
     @Test
     void binds_once_it_is_adopted() {
       Voting voting = new VotingNotSet(Optional.of(new Unanimity(Electorate.members())), true);
-      assertEquals(State.DISAGREEMENT, table.all(AYE).votes(POLICE, NO).judge(voting).state());
+      assertEquals(State.DISAGREEMENT, table.all(AYE).votes(POLICE, NO).evaluate(voting).state());
       assertEquals("Agreement of all members present.", voting.words());
     }
   }
@@ -177,13 +180,14 @@ class VotingTest {
   @Nested
   @DisplayName("A vote is refused by name")
   class Refused {
-    private List<String> refusals(Table votes) {
-      return votes.judge(majority(Among.PRESENT)).refused().stream().map(Reason::says).toList();
+    private List<String> refusals(VotingScenario votes) {
+      return votes.evaluate(majority(Among.PRESENT)).refused().stream().map(Reason::says).toList();
     }
 
     @Test
-    void of_somebody_who_is_not_there() {
-      VoteVerdict verdict = table.without(POLICE).votes(POLICE, AYE).judge(majority(Among.PRESENT));
+    void of_an_absent_person() {
+      VoteVerdict verdict =
+          table.without(POLICE).votes(POLICE, AYE).evaluate(majority(Among.PRESENT));
       assertEquals(
           "The vote in the seat “police” is by somebody who is not recorded as present.",
           verdict.refused().get(0).says());
@@ -217,12 +221,12 @@ class VotingTest {
                   + " present.",
               "A vote in a seat that this body does not have here is by somebody who is not"
                   + " recorded as present."),
-          majority(Among.PRESENT).judge(poll).refused().stream().map(Reason::says).toList());
+          majority(Among.PRESENT).evaluate(poll).refused().stream().map(Reason::says).toList());
     }
 
     @Test
     void of_an_invited_expert() {
-      Attendee expert = Someone.guest("The expert", AttendanceClass.INVITEE);
+      Attendee expert = AttendeeFixtures.guest("The expert", AttendanceClass.INVITEE);
       assertEquals(
           List.of("The expert is invited, not a member."),
           refusals(table.with(expert).votes(expert, AYE)));
@@ -241,10 +245,10 @@ class VotingTest {
     void cast_a_second_time_by_a_person_in_two_seats() {
       Attendee other = named("council-member", inSeat("public health"));
       VoteVerdict verdict =
-          Table.of(COUNCIL, other)
+          VotingScenario.of(COUNCIL, other)
               .votes(COUNCIL, AYE)
               .votes(other, AYE)
-              .judge(majority(Among.PRESENT));
+              .evaluate(majority(Among.PRESENT));
       assertEquals(1, verdict.cast().size());
       assertEquals(
           "Member of council has already voted: a person has one vote.",
@@ -253,36 +257,37 @@ class VotingTest {
 
     @Test
     void each_with_its_own_reason() {
-      Attendee expert = Someone.guest("The expert", AttendanceClass.INVITEE);
-      Attendee manager = Someone.onTerms(HOSPITAL, 1, true, false);
+      Attendee expert = AttendeeFixtures.guest("The expert", AttendanceClass.INVITEE);
+      Attendee manager = AttendeeFixtures.onTerms(HOSPITAL, 1, true, false);
       assertEquals(
           List.of(
               "Member of hospital has no vote: only members vote on this.",
               "The expert is invited, not a member."),
-          refusals(Table.of(COUNCIL, expert, manager).votes(manager, AYE).votes(expert, AYE)));
+          refusals(
+              VotingScenario.of(COUNCIL, expert, manager).votes(manager, AYE).votes(expert, AYE)));
     }
 
     @Test
     void for_the_seat_it_was_cast_in_when_a_person_sits_in_two() {
       Attendee observer =
-          Someone.onTerms(named("council-member", inSeat("observer")), 1, true, false);
+          AttendeeFixtures.onTerms(named("council-member", inSeat("observer")), 1, true, false);
       assertEquals(
           List.of("council-member has no vote: only members vote on this."),
-          refusals(Table.of(observer, COUNCIL).votes(observer, AYE)));
+          refusals(VotingScenario.of(observer, COUNCIL).votes(observer, AYE)));
     }
 
     @Test
     void cast_in_a_seat_that_is_not_theirs() {
-      Table votes = table.cast(new Vote(POLICE.person(), "council", AYE));
+      VotingScenario votes = table.cast(new Vote(POLICE.person(), "council", AYE));
       assertEquals(
           List.of("Member of police does not sit in the seat they voted in."), refusals(votes));
     }
 
     @Test
     void and_it_is_left_out_of_the_count() {
-      Attendee expert = Someone.guest("The expert", AttendanceClass.INVITEE);
+      Attendee expert = AttendeeFixtures.guest("The expert", AttendanceClass.INVITEE);
       VoteVerdict verdict =
-          table.with(expert).votes(expert, NO).votes(COUNCIL, AYE).judge(majority(Among.VOTING));
+          table.with(expert).votes(expert, NO).votes(COUNCIL, AYE).evaluate(majority(Among.VOTING));
       assertEquals(State.CARRIED, verdict.state());
       assertEquals(List.of(), verdict.dissent());
     }
@@ -292,7 +297,7 @@ class VotingTest {
   void a_deputy_votes_in_the_place_of_an_absent_member() {
     Attendee deputy = deputyOf(POLICE);
     VoteVerdict verdict =
-        table.without(POLICE).with(deputy).votes(deputy, AYE).judge(majority(Among.VOTING));
+        table.without(POLICE).with(deputy).votes(deputy, AYE).evaluate(majority(Among.VOTING));
     assertEquals(State.CARRIED, verdict.state());
     assertEquals(List.of(), verdict.refused());
   }

@@ -56,8 +56,12 @@ public final class BankHolidays {
     }
     return CALENDARS.computeIfAbsent(
         region,
-        its ->
-            new WorkingCalendar(its, 1, Published.in(code, KNOWN_FROM, KNOWN_UNTIL), KNOWN_UNTIL));
+        regionName ->
+            new WorkingCalendar(
+                regionName,
+                1,
+                JollydayHolidayLoader.load(code, KNOWN_FROM, KNOWN_UNTIL),
+                KNOWN_UNTIL));
   }
 
   /**
@@ -70,6 +74,6 @@ public final class BankHolidays {
    */
   public static WorkingCalendar of(
       String region, String name, int version, Map<LocalDate, String> closures) {
-    return of(region).alsoClosed(name, version, closures);
+    return of(region).withClosures(name, version, closures);
   }
 }

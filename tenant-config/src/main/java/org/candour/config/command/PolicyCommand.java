@@ -19,7 +19,7 @@ public final class PolicyCommand {
   /** Exit code when the command could not be run. */
   public static final int UNDONE = 2;
 
-  private static final String USE =
+  private static final String USAGE =
       """
       Say what is to be done, and with which file:
         check FRAMEWORK [--examples FILE]      what is wrong with it
@@ -41,25 +41,26 @@ public final class PolicyCommand {
    * @param service the server's URL (key {@code address}) and bearer token (key {@code token}), if
    *     configured
    */
-  public static int run(List<String> arguments, Map<String, String> service, PrintStream to) {
+  public static int run(List<String> arguments, Map<String, String> service, PrintStream out) {
     try {
-      Given given = Given.of(arguments);
-      return switch (given.does()) {
-        case "check" -> new PolicyFiles(to).check(given);
-        case "examples" -> new PolicyFiles(to).examples(given);
-        case "compare" -> new PolicyFiles(to).compare(given);
-        case "try" -> new PolicyService(service, to).trial(given);
-        case "propose" -> new PolicyService(service, to).propose(given);
-        case "" -> throw new Unusable("Nothing was done.");
-        default -> throw new Unusable("“" + given.does() + "” is none of what can be done.");
+      CliArguments parsed = CliArguments.of(arguments);
+      return switch (parsed.subcommand()) {
+        case "check" -> new LocalPolicyCommands(out).check(parsed);
+        case "examples" -> new LocalPolicyCommands(out).examples(parsed);
+        case "compare" -> new LocalPolicyCommands(out).compare(parsed);
+        case "try" -> new RemotePolicyCommands(service, out).dryRun(parsed);
+        case "propose" -> new RemotePolicyCommands(service, out).propose(parsed);
+        case "" -> throw new UsageException("Nothing was done.");
+        default ->
+            throw new UsageException("“" + parsed.subcommand() + "” is none of what can be done.");
       };
-    } catch (Unusable e) {
-      to.println(e.getMessage());
-      to.print(USE);
-    } catch (Unreached e) {
-      to.println(e.getMessage());
+    } catch (UsageException e) {
+      out.println(e.getMessage());
+      out.print(USAGE);
+    } catch (ServerUnreachableException e) {
+      out.println(e.getMessage());
     } catch (IOException e) {
-      to.println("It could not be done: " + e);
+      out.println("It could not be done: " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.body.Chair;
-import org.candour.engine.people.AppointmentRuling;
+import org.candour.engine.people.AppointmentValidationResult;
 import org.candour.engine.ruling.Ruling;
 import org.candour.framework.Constitution;
-import org.candour.journal.Mark;
+import org.candour.journal.EntryFlag;
 import org.candour.quorum.QuorumVerdict;
 import org.candour.quorum.vote.VoteVerdict;
 import org.candour.rule.Reason;
@@ -15,17 +15,17 @@ import org.candour.rule.Reason;
 /**
  * The engine's response to one action.
  *
- * @param by the constitution under which a body met, if one did
+ * @param constitution the constitution under which a body met, if one did
  */
 record EngineReply(
     List<Reason> refused,
-    List<Mark> marks,
+    List<EntryFlag> marks,
     Optional<QuorumVerdict> quorum,
     Optional<VoteVerdict> vote,
     Optional<Chair> chair,
-    Optional<Constitution> by) {
+    Optional<Constitution> constitution) {
 
-  static EngineReply nothing() {
+  static EngineReply empty() {
     return new EngineReply(
         List.of(),
         List.of(),
@@ -47,13 +47,13 @@ record EngineReply(
     if (ruling instanceof Ruling.Refused refused) {
       return refusing(refused.reasons());
     }
-    List<Mark> marks = new ArrayList<>();
+    List<EntryFlag> marks = new ArrayList<>();
     ((Ruling.Admitted) ruling).entries().forEach(entry -> marks.addAll(entry.verdict().marks()));
     return new EngineReply(
         List.of(), marks, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  static EngineReply of(AppointmentRuling ruling) {
+  static EngineReply of(AppointmentValidationResult ruling) {
     return new EngineReply(
         ruling.refused(),
         ruling.marks(),
@@ -64,7 +64,7 @@ record EngineReply(
   }
 
   /** Returns this reply with the results of a meeting held under the given constitution. */
-  EngineReply at(
+  EngineReply withMeeting(
       Constitution rules,
       Optional<QuorumVerdict> quorate,
       Optional<VoteVerdict> voted,

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.body.appointment.Appointment;
-import org.candour.config.defect.Place;
+import org.candour.config.defect.SourceLocation;
 import org.candour.criteria.Value;
 
 /**
@@ -20,13 +20,13 @@ import org.candour.criteria.Value;
 public record Example(
     String id,
     String name,
-    Place place,
+    SourceLocation place,
     Set<String> rules,
     Optional<String> from,
     List<Appointment> people,
     Set<String> absent,
     Optional<String> review,
     Map<String, Value> facts,
-    List<Deed> given,
-    Deed when,
-    Then then) {}
+    List<ExampleAction> given,
+    ExampleAction when,
+    ExampleExpectations then) {}

@@ -30,7 +30,7 @@ final class ExamplePeople {
 
   static final LocalDate LONG_AGO = LocalDate.of(2000, 1, 1);
 
-  private static final PersonId NOBODY = new PersonId("nobody at all");
+  private static final PersonId UNKNOWN_PERSON = new PersonId("nobody at all");
 
   private ExamplePeople() {}
 
@@ -45,7 +45,7 @@ final class ExamplePeople {
                 all.addAll(holders(post, framework));
               }
             });
-    framework.agencies().keySet().forEach(id -> all.add(holds(id, id, new WorksFor(id))));
+    framework.agencies().keySet().forEach(id -> all.add(appointment(id, id, new WorksFor(id))));
     framework.bodies().values().stream()
         .map(Constitution::body)
         .flatMap(body -> body.seats().stream().flatMap(seat -> seated(body, seat)))
@@ -57,10 +57,10 @@ final class ExamplePeople {
    * Returns a post's holders. If every agency has the post, each agency's default person holds it.
    */
   private static List<Appointment> holders(Post post, Framework framework) {
-    HoldsPost it = new HoldsPost(post.id());
+    HoldsPost holdsPost = new HoldsPost(post.id());
     return post.inEvery()
-        ? framework.agencies().keySet().stream().map(id -> holds(id, id, it)).toList()
-        : List.of(holds(post.id(), post.agency().orElse(THE_TEAM), it));
+        ? framework.agencies().keySet().stream().map(id -> appointment(id, id, holdsPost)).toList()
+        : List.of(appointment(post.id(), post.agency().orElse(THE_TEAM), holdsPost));
   }
 
   private static Stream<Appointment> seated(Body body, Seat seat) {
@@ -69,16 +69,16 @@ final class ExamplePeople {
     List<Appointment> all = new ArrayList<>();
     if (seat.posts().isEmpty()) {
       HoldsSeat holding = new HoldsSeat(body.id(), seat.id());
-      all.add(holds(person, agency, holding));
+      all.add(appointment(person, agency, holding));
       for (int place = 2; place <= seat.places(); place++) {
-        all.add(holds(person + "/" + place, agency, holding));
+        all.add(appointment(person + "/" + place, agency, holding));
       }
     }
-    all.add(holds(person + "/deputy", agency, new Deputises(body.id(), seat.id())));
+    all.add(appointment(person + "/deputy", agency, new Deputises(body.id(), seat.id())));
     return all.stream();
   }
 
-  private static Appointment holds(String person, String agency, Holding holding) {
+  private static Appointment appointment(String person, String agency, Holding holding) {
     return new Appointment(person(person), agency, holding, LONG_AGO, Optional.empty());
   }
 
@@ -87,6 +87,6 @@ final class ExamplePeople {
    * appointments.
    */
   static PersonId person(String name) {
-    return PersonId.of(name).orElse(NOBODY);
+    return PersonId.of(name).orElse(UNKNOWN_PERSON);
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.body.Actor;
-import org.candour.body.Programme;
+import org.candour.body.MeetingProgramme;
 import org.candour.body.appointment.Appointment;
 import org.candour.body.appointment.Appointments;
 import org.candour.body.frequency.Occurrences;
@@ -21,29 +21,29 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.DutyHistory;
-import org.candour.engine.people.AppointmentRuling;
+import org.candour.engine.people.AppointmentValidationResult;
 import org.candour.engine.people.Nomination;
-import org.candour.engine.people.Unheld;
+import org.candour.engine.people.VacantAgencyPost;
 import org.candour.engine.progress.Assessment;
 import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.OnLadder;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.EscalationPosition;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
 import org.candour.engine.ruling.Proposal;
 import org.candour.engine.ruling.Ruling;
 import org.candour.framework.Framework;
-import org.candour.framework.History;
-import org.candour.journal.Basis;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Subject;
-import org.candour.pathway.Ladder;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
+import org.candour.pathway.EscalationPath;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.time.Civil;
-import org.candour.time.When;
+import org.candour.time.AtInstant;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
 import org.candour.time.WorkingCalendar;
 
 /**
@@ -55,10 +55,10 @@ final class ExampleRun {
 
   private final Framework framework;
   private final WorkingCalendar calendar;
-  private final List<Entry> journal = new ArrayList<>();
-  private final Map<String, List<Entry>> bodies = new HashMap<>();
+  private final List<JournalEntry> journal = new ArrayList<>();
+  private final Map<String, List<JournalEntry>> bodies = new HashMap<>();
   private final Map<String, String> reviews = new HashMap<>();
-  private final Map<String, List<Programme.Held>> held = new HashMap<>();
+  private final Map<String, List<MeetingProgramme.Held>> held = new HashMap<>();
   private final Map<String, List<Occurrences.Time>> fulfilled = new HashMap<>();
   private final List<Occurrences.Occurrence> came = new ArrayList<>();
   private final Set<Appointment> named;
@@ -97,10 +97,10 @@ final class ExampleRun {
   /** Backdates the framework to the example's first day if it takes effect later. */
   private static Framework inForce(Framework framework, Example example) {
     LocalDate first =
-        Civil.dayOf(
+        LondonTime.dayOf(
             Stream.concat(example.given().stream(), Stream.of(example.when()))
                 .flatMap(deed -> deed.at().stream())
-                .reduce((one, other) -> one.isBefore(other) ? one : other)
+                .reduce((instant, other) -> instant.isBefore(other) ? instant : other)
                 .orElse(FIRST_MORNING));
     return framework.inForceFrom().isAfter(first)
         ? framework.as(framework.version(), first)
@@ -116,8 +116,8 @@ final class ExampleRun {
   }
 
   /** Returns the posts that every agency must fill but that are vacant today. */
-  List<Unheld> unheld() {
-    return Engine.unheld(framework, appointments, today());
+  List<VacantAgencyPost> vacantPosts() {
+    return Engine.vacantPosts(framework, appointments, today());
   }
 
   Instant now() {
@@ -125,10 +125,10 @@ final class ExampleRun {
   }
 
   LocalDate today() {
-    return Civil.dayOf(now);
+    return LondonTime.dayOf(now);
   }
 
-  void passTo(Optional<Instant> later) {
+  void advanceTo(Optional<Instant> later) {
     later.ifPresent(at -> now = at);
     standing = Optional.empty();
   }
@@ -138,76 +138,76 @@ final class ExampleRun {
     return reviews.computeIfAbsent(type, t -> "review-" + (reviews.size() + 1));
   }
 
-  boolean opened() {
+  boolean isCaseOpened() {
     return !journal.isEmpty();
   }
 
-  private History history() {
-    return new History(List.of(framework));
+  private FrameworkHistory history() {
+    return new FrameworkHistory(List.of(framework));
   }
 
   CaseFile caseFile() {
     Map<String, List<LocalDate>> meetings = new HashMap<>();
-    held.forEach((body, all) -> meetings.put(body, all.stream().map(Programme.Held::day).toList()));
+    held.forEach(
+        (body, all) -> meetings.put(body, all.stream().map(MeetingProgramme.Held::day).toList()));
     return new CaseFile(
-        Subject.ofCase(CASE), journal, history(), calendar.meeting(meetings), appointments);
+        JournalSubject.ofCase(CASE), journal, history(), calendar.meeting(meetings), appointments);
   }
 
-  Assessment standing() {
+  Assessment status() {
     Assessment read = standing.orElseGet(() -> Engine.assess(caseFile(), now, now));
     standing = Optional.of(read);
     return read;
   }
 
   Facts facts() {
-    return standing().facts();
+    return status().facts();
   }
 
-  ReviewStanding standing(String type) {
-    return standing()
+  ReviewStatus status(String type) {
+    return status()
         .review(review(type))
-        .orElseThrow(() -> new Cannot("There is no such review in the case yet."));
+        .orElseThrow(() -> new InvalidExampleException("There is no such review in the case yet."));
   }
 
   /** Returns the status of a case duty, or of a step in the review of this type. */
-  StepStanding step(String type, String step) {
-    return standing()
+  StepStatus step(String type, String step) {
+    return status()
         .itself()
-        .flatMap(its -> its.step(step))
-        .or(() -> standing(type).step(step))
-        .orElseThrow(() -> new Cannot("The review has no step “" + step + "”."));
+        .flatMap(review -> review.step(step))
+        .or(() -> status(type).step(step))
+        .orElseThrow(() -> new InvalidExampleException("The review has no step “" + step + "”."));
   }
 
   /** Returns the case as visible to the person. */
-  VisibleCase seen(String who) {
-    return Engine.seen(caseFile(), standing(), ExamplePeople.person(who));
+  VisibleCase visibleTo(String who) {
+    return Engine.visibleTo(caseFile(), status(), ExamplePeople.person(who));
   }
 
   /** Returns whether the person has access to the case. */
-  boolean opens(String who) {
-    return Engine.opens(caseFile(), standing(), ExamplePeople.person(who)).open();
+  boolean hasAccess(String who) {
+    return Engine.checkAccess(caseFile(), status(), ExamplePeople.person(who)).open();
   }
 
   /**
    * Returns who settles a disagreement about a decision: the owner of the current escalation level,
    * or of the first if none has been reached.
    */
-  Optional<Owner> settles(String type, Step step) {
-    Optional<OnLadder> at =
-        standing()
-            .review(review(type))
-            .flatMap(r -> r.step(step.id()))
-            .flatMap(StepStanding::ladder);
+  Optional<Owner> resolver(String type, Step step) {
+    Optional<EscalationPosition> at =
+        status().review(review(type)).flatMap(r -> r.step(step.id())).flatMap(StepStatus::ladder);
     Optional<String> ladder =
         step instanceof Step.Decision decision ? decision.ladder() : Optional.empty();
     return at.isPresent()
-        ? at.flatMap(its -> its.settles(facts()))
-        : ladder.map(framework.ladders()::get).flatMap((Ladder its) -> its.settles(facts()));
+        ? at.flatMap(escalationPosition -> escalationPosition.settles(facts()))
+        : ladder
+            .map(framework.ladders()::get)
+            .flatMap((EscalationPath escalationPath) -> escalationPath.settles(facts()));
   }
 
   /** Submits events to the engine and appends them to the case journal if they are accepted. */
-  Ruling says(Deed deed, String by, List<Happening> what) {
-    Ruling ruling = Engine.admit(caseFile(), proposal(deed, by, what));
+  Ruling submit(ExampleAction deed, String by, List<JournalEvent> events) {
+    Ruling ruling = Engine.validate(caseFile(), proposal(deed, by, events));
     if (ruling instanceof Ruling.Admitted admitted) {
       journal.addAll(admitted.entries());
       standing = Optional.empty();
@@ -216,22 +216,22 @@ final class ExampleRun {
   }
 
   /** Submits an event as a report rather than an act, dated now by default. */
-  Ruling reports(Deed deed, String by, Happening what) {
-    Deed report =
-        new Deed(
+  Ruling submitAsReport(ExampleAction deed, String by, JournalEvent event) {
+    ExampleAction report =
+        new ExampleAction(
             deed.place(),
             deed.at(),
             deed.by(),
-            deed.happened().or(() -> Optional.of(new At(now))),
+            deed.happened().or(() -> Optional.of(new AtInstant(now))),
             deed.why(),
             deed.review(),
             deed.act());
-    return says(report, by, List.of(what));
+    return submit(report, by, List.of(event));
   }
 
   /** Submits events to a body's journal. */
-  Ruling saysIn(String body, Deed deed, String by, List<Happening> what) {
-    Ruling ruling = Engine.admit(bodyFile(body), proposal(deed, by, what));
+  Ruling submitToBody(String body, ExampleAction deed, String by, List<JournalEvent> events) {
+    Ruling ruling = Engine.validate(bodyFile(body), proposal(deed, by, events));
     if (ruling instanceof Ruling.Admitted admitted) {
       bodies.computeIfAbsent(body, b -> new ArrayList<>()).addAll(admitted.entries());
     }
@@ -241,16 +241,17 @@ final class ExampleRun {
   /**
    * Makes an appointment, first vacating the position unless the example itself named its holder.
    */
-  AppointmentRuling appoint(
+  AppointmentValidationResult appoint(
       Appointment proposed, Map<String, Value> declared, Optional<String> why) {
     Appointments others =
         new Appointments(
             appointments.all().stream()
                 .filter(a -> named.contains(a) || !a.holding().equals(proposed.holding()))
                 .toList());
-    AppointmentRuling ruling =
-        Engine.appoint(new Nomination(framework, others, proposed, new Facts(declared), why));
-    if (ruling.admitted()) {
+    AppointmentValidationResult ruling =
+        Engine.validateAppointment(
+            new Nomination(framework, others, proposed, new Facts(declared), why));
+    if (ruling.isAccepted()) {
       List<Appointment> all = new ArrayList<>(others.all());
       all.add(proposed);
       appointments = new Appointments(all);
@@ -262,7 +263,7 @@ final class ExampleRun {
 
   BodyFile bodyFile(String body) {
     Map<String, Integer> versions = new HashMap<>();
-    Assessment read = standing();
+    Assessment read = status();
     read.reviews().forEach(r -> versions.put(r.review(), r.version()));
     return new BodyFile(
         body,
@@ -274,16 +275,16 @@ final class ExampleRun {
   }
 
   /** Returns the history of standing duties, including what the case itself shows. */
-  DutyHistory practice() {
+  DutyHistory dutyHistory() {
     DutyHistory all = new DutyHistory(held, fulfilled, came, List.of());
-    return opened() ? all.seenIn(framework, List.of(standing())) : all;
+    return isCaseOpened() ? all.withCases(framework, List.of(status())) : all;
   }
 
   WorkingCalendar calendar() {
     return calendar;
   }
 
-  void practise(Map<String, List<Programme.Held>> meetings) {
+  void recordMeetings(Map<String, List<MeetingProgramme.Held>> meetings) {
     meetings.forEach((body, all) -> held.computeIfAbsent(body, b -> new ArrayList<>()).addAll(all));
     standing = Optional.empty();
   }
@@ -301,15 +302,15 @@ final class ExampleRun {
     return bodies.values().stream().mapToInt(List::size).sum();
   }
 
-  private Proposal proposal(Deed deed, String by, List<Happening> what) {
-    When happened = deed.happened().orElse(new At(now));
-    Basis basis = deed.happened().isPresent() ? Basis.REPORT : Basis.ACT;
+  private Proposal proposal(ExampleAction deed, String by, List<JournalEvent> events) {
+    EventTime happened = deed.happened().orElse(new AtInstant(now));
+    EntryBasis basis = deed.happened().isPresent() ? EntryBasis.REPORT : EntryBasis.ACT;
     Actor actor = new Actor(ExamplePeople.person(by), "somebody");
-    return new Proposal(what, happened, now, actor, basis, deed.why());
+    return new Proposal(events, happened, now, actor, basis, deed.why());
   }
 
   /** Returns a member of the business unit, who records on behalf of others. */
-  String team() {
+  String businessUnitMember() {
     return framework.running().stream().findFirst().orElse("nobody");
   }
 
@@ -318,14 +319,14 @@ final class ExampleRun {
    * owners.
    */
   String holderOf(Owner owner) {
-    Owner.Seats seats = framework.seats(appointments, facts());
+    Owner.ResolutionContext seats = framework.seats(appointments, facts());
     return appointments.all().stream()
         .map(Appointment::person)
         .distinct()
         .filter(person -> owner.isHeldBy(person, today(), seats))
         .findFirst()
         .map(PersonId::value)
-        .orElseGet(this::team);
+        .orElseGet(this::businessUnitMember);
   }
 
   /** Returns the agency that a person acts for; empty for the partnership's own staff. */

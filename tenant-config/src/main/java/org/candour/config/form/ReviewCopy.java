@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.edit.Edit;
+import org.candour.config.edit.YamlEdit;
 
 /** Creates a review type by copying an existing one. */
 public final class ReviewCopy {
@@ -14,30 +14,36 @@ public final class ReviewCopy {
    * Returns the edit that adds a copy under a new name. The copy refers to the original's rules
    * instead of defining them again.
    */
-  public static Edit.Add of(Manuscript text, String review, String name) {
-    Map<String, Object> copy = new LinkedHashMap<>(named(text.keys("reviews." + review)));
+  public static YamlEdit.Add of(EditablePolicy text, String review, String name) {
+    Map<String, Object> copy =
+        new LinkedHashMap<>(withRuleReferences(text.keys("reviews." + review)));
     copy.put("name", name);
-    return new Edit.Add(
-        "reviews", Optional.of(NewIds.of(name, text.keys("reviews").keySet())), copy);
+    return new YamlEdit.Add(
+        "reviews", Optional.of(PolicyIdGenerator.of(name, text.keys("reviews").keySet())), copy);
   }
 
-  private static Map<String, Object> named(Map<?, ?> part) {
+  private static Map<String, Object> withRuleReferences(Map<?, ?> part) {
     Map<String, Object> copy = new LinkedHashMap<>();
-    boolean states = part.containsKey("rule") && part.containsKey("says");
+    boolean definesRule = part.containsKey("rule") && part.containsKey("says");
     part.forEach(
         (key, value) -> {
-          boolean ofRule = states && !key.equals("rule") && TakenOut.STATES.contains((String) key);
+          boolean ofRule =
+              definesRule
+                  && !key.equals("rule")
+                  && PolicySectionRemoval.RULE_DEFINITION_KEYS.contains((String) key);
           if (!ofRule) {
-            copy.put((String) key, named(value));
+            copy.put((String) key, withRuleReferences(value));
           }
         });
     return copy;
   }
 
-  private static Object named(Object value) {
+  private static Object withRuleReferences(Object value) {
     if (value instanceof Map<?, ?> map) {
-      return named(map);
+      return withRuleReferences(map);
     }
-    return value instanceof List<?> items ? items.stream().map(ReviewCopy::named).toList() : value;
+    return value instanceof List<?> items
+        ? items.stream().map(ReviewCopy::withRuleReferences).toList()
+        : value;
   }
 }

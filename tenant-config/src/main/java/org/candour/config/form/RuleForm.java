@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.edit.Edit;
-import org.candour.config.edit.Edits;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
 
 /**
  * The form fields for the rule behind a section: what the partnership's document says, and where.
@@ -48,45 +48,51 @@ public record RuleForm(
   }
 
   /** Loads the current rule of a section. */
-  static RuleForm of(Manuscript text, String at, boolean needed) {
-    String id = text.keys(at).get(RULE) instanceof String its ? its : "";
+  static RuleForm of(EditablePolicy text, String at, boolean needed) {
+    String id = text.keys(at).get(RULE) instanceof String ruleId ? ruleId : "";
     Map<String, Object> own = text.keys(at);
     Map<String, Object> stated =
         own.containsKey("says") && !id.isEmpty()
             ? own
-            : text.stated(id).filter(where -> !id.isEmpty()).map(text::keys).orElse(Map.of());
+            : text.ruleDefinitionPath(id)
+                .filter(where -> !id.isEmpty())
+                .map(text::keys)
+                .orElse(Map.of());
     List<Map<String, Object>> carrying =
-        id.isEmpty() ? List.of() : text.carrying(id, "").stream().map(text::keys).toList();
+        id.isEmpty() ? List.of() : text.pathsWithRule(id, "").stream().map(text::keys).toList();
     List<Map<String, Object>> twins =
         carrying.stream()
-            .filter(one -> one.containsKey("says") && !ofRule(one).equals(ofRule(stated)))
+            .filter(
+                section ->
+                    section.containsKey("says")
+                        && !definitionKeys(section).equals(definitionKeys(stated)))
             .toList();
-    String cites = said(stated, "cites");
+    String cites = textAt(stated, "cites");
     int comma = cites.indexOf(',');
     return new RuleForm(
         id,
-        said(stated, "says"),
+        textAt(stated, "says"),
         comma < 0 ? cites : cites.substring(0, comma),
         comma < 0 ? "" : cites.substring(comma + 1).strip(),
-        said(stated, "level"),
-        said(stated, "assumed"),
+        textAt(stated, "level"),
+        textAt(stated, "assumed"),
         stated.containsKey("set aside by") ? texts(stated.get("set aside by")) : List.of(),
         needed,
         Math.max(0, carrying.size() - twins.size() - 1),
-        twins.stream().findFirst().map(one -> said(one, "says")).orElse(""));
+        twins.stream().findFirst().map(duplicate -> textAt(duplicate, "says")).orElse(""));
   }
 
   /**
    * Returns only the keys that define the rule. Two definitions with one id must match, or they are
    * different rules.
    */
-  private static Map<String, Object> ofRule(Map<String, Object> keys) {
-    Map<String, Object> mine = new HashMap<>(keys);
-    mine.keySet().retainAll(TakenOut.STATES);
-    return mine;
+  private static Map<String, Object> definitionKeys(Map<String, Object> keys) {
+    Map<String, Object> definition = new HashMap<>(keys);
+    definition.keySet().retainAll(PolicySectionRemoval.RULE_DEFINITION_KEYS);
+    return definition;
   }
 
-  private static String said(Map<String, Object> stated, String key) {
+  private static String textAt(Map<String, Object> stated, String key) {
     return stated.get(key) instanceof String text ? text : "";
   }
 
@@ -97,7 +103,7 @@ public record RuleForm(
   }
 
   /** Returns the current field values. */
-  Map<String, List<String>> shown() {
+  Map<String, List<String>> currentValues() {
     return Map.of(
         SAYS,
         List.of(says),
@@ -114,7 +120,7 @@ public record RuleForm(
   }
 
   /** Returns this form with the submitted values. */
-  RuleForm sent(Sent sent) {
+  RuleForm withSubmitted(PolicyFormSubmission sent) {
     return new RuleForm(
         id,
         sent.text(SAYS),
@@ -129,24 +135,24 @@ public record RuleForm(
   }
 
   /** Validates the required fields. */
-  List<Wrong> wrong(Sent sent) {
+  List<PolicyFieldError> validate(PolicyFormSubmission sent) {
     if (!sent.text(SAME).isEmpty() || (!needed && says.isEmpty() && id.isEmpty())) {
       return List.of();
     }
-    List<Wrong> wrong = new ArrayList<>();
+    List<PolicyFieldError> wrong = new ArrayList<>();
     if (says.isEmpty()) {
-      wrong.add(new Wrong(SAYS, "Enter what your document says, in a sentence"));
+      wrong.add(new PolicyFieldError(SAYS, "Enter what your document says, in a sentence"));
     }
     if (document.isEmpty()) {
-      wrong.add(new Wrong(DOCUMENT, "Choose the document that says so"));
+      wrong.add(new PolicyFieldError(DOCUMENT, "Choose the document that says so"));
     }
     if (level.isEmpty()) {
-      wrong.add(new Wrong(LEVEL, "Choose what happens when it is not kept"));
+      wrong.add(new PolicyFieldError(LEVEL, "Choose what happens when it is not kept"));
     }
     return List.copyOf(wrong);
   }
 
-  boolean isSaid() {
+  boolean hasText() {
     return !says.isEmpty();
   }
 
@@ -175,10 +181,10 @@ public record RuleForm(
   }
 
   /** Returns the edits to the rule's definition, if that is in another section. */
-  List<Edit> elsewhere(Manuscript text, String at) {
-    return text.stated(id)
-        .filter(where -> !where.equals(at) && isSaid())
-        .map(where -> Edits.between(where, text.keys(where), keys(text.keys(where))))
+  List<YamlEdit> editsToDefinition(EditablePolicy text, String at) {
+    return text.ruleDefinitionPath(id)
+        .filter(where -> !where.equals(at) && hasText())
+        .map(where -> YamlEdits.between(where, text.keys(where), keys(text.keys(where))))
         .orElse(List.of());
   }
 }

@@ -4,29 +4,29 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.candour.config.edit.Layout;
+import org.candour.config.edit.YamlLayout;
 
 /** Describes the differences between the examples of two versions, by title. */
 public final class ExampleChanges {
   private ExampleChanges() {}
 
   /** Lists the examples added, changed and removed. An unparseable text counts as having none. */
-  public static List<String> between(String was, String is) {
-    Map<String, Object> before = examples(was);
-    Map<String, Object> now = examples(is);
+  public static List<String> between(String oldText, String newText) {
+    Map<String, Object> before = examples(oldText);
+    Map<String, Object> now = examples(newText);
     List<String> changes = new ArrayList<>();
     now.forEach(
-        (id, its) -> {
+        (id, example) -> {
           if (!before.containsKey(id)) {
-            changes.add(title(its) + " is new.");
-          } else if (!before.get(id).equals(its)) {
-            changes.add(title(its) + " is not what it was.");
+            changes.add(title(example) + " is new.");
+          } else if (!before.get(id).equals(example)) {
+            changes.add(title(example) + " is not what it was.");
           }
         });
     before.forEach(
-        (id, its) -> {
+        (id, example) -> {
           if (!now.containsKey(id)) {
-            changes.add(title(its) + " was taken out.");
+            changes.add(title(example) + " was taken out.");
           }
         });
     return List.copyOf(changes);
@@ -34,15 +34,17 @@ public final class ExampleChanges {
 
   private static Map<String, Object> examples(String yaml) {
     Map<String, Object> all = new LinkedHashMap<>();
-    Layout.of(yaml)
+    YamlLayout.of(yaml)
         .flatMap(layout -> layout.value("examples"))
         .filter(Map.class::isInstance)
-        .ifPresent(its -> ((Map<?, ?>) its).forEach((id, one) -> all.put((String) id, one)));
+        .ifPresent(
+            examples ->
+                ((Map<?, ?>) examples).forEach((id, example) -> all.put((String) id, example)));
     return all;
   }
 
   private static String title(Object example) {
-    return example instanceof Map<?, ?> its && its.get("name") instanceof String name
+    return example instanceof Map<?, ?> keys && keys.get("name") instanceof String name
         ? "“" + name + "”"
         : "An example without a title";
   }

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.config.edit.Edit;
-import org.candour.config.edit.Layout;
-import org.candour.config.example.Result;
-import org.candour.time.Civil;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlLayout;
+import org.candour.config.example.ExampleResult;
+import org.candour.time.LondonTime;
 
 /**
  * Keeps example titles accurate. When an expectation changes, the title records the old title and
@@ -23,7 +23,7 @@ public final class ExampleTitles {
    * Matches titles that mention a number or a time. Other titles stay accurate when a deadline
    * moves.
    */
-  private static final Pattern SPEAKS_OF_TIME =
+  private static final Pattern MENTIONS_TIME =
       Pattern.compile(
           "(?i).*(\\d|\\b(one|two|three|four|five|six|seven|eight|nine|ten|twelve|fifteen|twenty"
               + "|hours?|weeks?|months?|quarters?|years?|\\w*days?|late|early|later|earlier|soon"
@@ -32,8 +32,8 @@ public final class ExampleTitles {
   private ExampleTitles() {}
 
   /** Returns the title to use once the actual outcome is accepted. */
-  public static String now(Result result) {
-    if (stays(result)) {
+  public static String updatedTitle(ExampleResult result) {
+    if (isStillAccurate(result)) {
       return result.name();
     }
     Matcher again = CHANGED.matcher(result.name());
@@ -47,14 +47,14 @@ public final class ExampleTitles {
    * Returns whether the title still fits: the action was and is refused, or only a deadline moved
    * and the title does not mention time.
    */
-  private static boolean stays(Result result) {
+  private static boolean isStillAccurate(ExampleResult result) {
     Map<List<String>, Object> now = result.now();
     boolean refusedBefore =
         now.get(List.of("refused")) instanceof List<?> rules
             && rules.stream().anyMatch(rule -> !result.about().contains(rule.toString()));
     return refusedBefore
         || (now.keySet().stream().allMatch(at -> !at.isEmpty() && at.get(0).equals("due"))
-            && !SPEAKS_OF_TIME.matcher(result.name()).matches());
+            && !MENTIONS_TIME.matcher(result.name()).matches());
   }
 
   private static String outcome(Map<List<String>, Object> now) {
@@ -70,21 +70,21 @@ public final class ExampleTitles {
         .filter(e -> !e.getKey().isEmpty() && e.getKey().get(0).equals("due"))
         .map(e -> DAY.matcher(e.getValue().toString()))
         .filter(Matcher::matches)
-        .map(day -> "due by " + Civil.words(LocalDate.parse(day.group(1))))
+        .map(day -> "due by " + LondonTime.format(LocalDate.parse(day.group(1))))
         .sorted()
         .findFirst()
         .orElse("another outcome");
   }
 
   /** Returns the edit that updates the title; empty if it is unchanged. */
-  static Optional<Edit> edit(Layout layout, Result result) {
+  static Optional<YamlEdit> edit(YamlLayout layout, ExampleResult result) {
     String at = result.place().path();
-    String title = now(result);
+    String title = updatedTitle(result);
     return title.equals(result.name())
         ? Optional.empty()
         : Optional.of(
             layout.has(at + ".name")
-                ? new Edit.Put(at + ".name", title)
-                : new Edit.Add(at, Optional.of("name"), title));
+                ? new YamlEdit.Put(at + ".name", title)
+                : new YamlEdit.Add(at, Optional.of("name"), title));
   }
 }

@@ -14,70 +14,73 @@ import org.candour.rule.Rule;
  * know the source documents but not the framework language.
  */
 public record PlainPolicy(
-    String partnership, int version, List<Glossary> glossaries, List<Chapter> chapters) {
+    String partnership, int version, List<Glossary> glossaries, List<PolicyChapter> chapters) {
   public PlainPolicy {
     glossaries = List.copyOf(glossaries);
     chapters = List.copyOf(chapters);
   }
 
   public static PlainPolicy of(Framework framework) {
-    Naming naming = new Naming(framework);
-    List<Chapter> chapters = new ArrayList<>();
-    chapters.add(new PostChapter(naming).chapter());
+    FrameworkDisplayNames naming = new FrameworkDisplayNames(framework);
+    List<PolicyChapter> chapters = new ArrayList<>();
+    chapters.add(new PostChapterBuilder(naming).chapter());
     chapters.add(
-        Chapter.of(
+        PolicyChapter.of(
             "bodies",
             "Boards, panels and groups",
             "bodies",
             framework.bodies().values().stream()
-                .map(its -> new BodyChapter(naming, its).chapter())
+                .map(constitution -> new BodyChapterBuilder(naming, constitution).chapter())
                 .toList()));
     framework
         .ofCase()
         .map(
             type ->
-                Chapter.of(
+                PolicyChapter.of(
                     "case",
                     "The case itself, whatever review follows",
                     "case duties",
                     type.steps().stream()
-                        .map(step -> new StepChapter(naming, type, step).chapter())
+                        .map(step -> new StepChapterBuilder(naming, type, step).chapter())
                         .toList()))
         .ifPresent(chapters::add);
     framework.reviews().values().stream()
-        .map(type -> new ReviewChapter(naming, type).chapter())
+        .map(type -> new ReviewChapterBuilder(naming, type).chapter())
         .forEach(chapters::add);
-    chapters.add(new LadderChapter(naming).chapter());
-    chapters.add(new StandingChapter(naming).duties());
-    chapters.add(new StandingChapter(naming).reminders());
-    chapters.add(new StandingChapter(naming).papers());
-    chapters.add(new StandingChapter(naming).access());
-    chapters.add(new RetentionChapter(naming).chapter());
-    chapters.add(OtherRules.chapter(naming, chapters));
+    chapters.add(new EscalationChapterBuilder(naming).chapter());
+    chapters.add(new GeneralChaptersBuilder(naming).duties());
+    chapters.add(new GeneralChaptersBuilder(naming).reminders());
+    chapters.add(new GeneralChaptersBuilder(naming).papers());
+    chapters.add(new GeneralChaptersBuilder(naming).access());
+    chapters.add(new RetentionChapterBuilder(naming).chapter());
+    chapters.add(UnattachedRulesChapterBuilder.chapter(naming, chapters));
     return new PlainPolicy(
         framework.name(),
         framework.version(),
-        new Glossaries(naming).all(),
-        chapters.stream().filter(chapter -> chapter.all().findAny().isPresent()).toList());
+        new GlossaryBuilder(naming).all(),
+        chapters.stream().filter(chapter -> chapter.allClauses().findAny().isPresent()).toList());
   }
 
   /** Returns every clause, in order. */
-  public Stream<Clause> clauses() {
-    return chapters.stream().flatMap(Chapter::all);
+  public Stream<PolicyClause> clauses() {
+    return chapters.stream().flatMap(PolicyChapter::allClauses);
   }
 
   /** Returns the sentences about a document path or, if it has none, about its nearest ancestor. */
-  public List<String> saying(String path) {
-    List<Statement> all = clauses().flatMap(clause -> clause.statements().stream()).toList();
-    List<Statement> there = all.stream().filter(one -> within(path, one.at())).toList();
+  public List<String> sentencesAbout(String path) {
+    List<PolicyStatement> all = clauses().flatMap(clause -> clause.statements().stream()).toList();
+    List<PolicyStatement> policyStatements =
+        all.stream().filter(policyStatement -> within(path, policyStatement.at())).toList();
     String nearest =
         all.stream()
-            .map(Statement::at)
+            .map(PolicyStatement::at)
             .filter(at -> within(at, path))
             .max(Comparator.comparingInt(String::length))
             .orElse(path);
-    return (there.isEmpty() ? all.stream().filter(one -> one.at().equals(nearest)) : there.stream())
-        .map(one -> Statement.inOne(one.lines().toList()))
+    return (policyStatements.isEmpty()
+            ? all.stream().filter(policyStatement -> policyStatement.at().equals(nearest))
+            : policyStatements.stream())
+        .map(policyStatement -> PolicyStatement.joinLines(policyStatement.lines().toList()))
         .distinct()
         .toList();
   }
@@ -88,17 +91,19 @@ public record PlainPolicy(
   }
 
   /** Returns the rules that are attached to a section and so have an effect. */
-  public Stream<Rule> carried() {
+  public Stream<Rule> attachedRules() {
     return chapters.stream()
-        .filter(chapter -> !chapter.id().equals(OtherRules.ID))
-        .flatMap(Chapter::all)
-        .flatMap(Clause::rules);
+        .filter(chapter -> !chapter.id().equals(UnattachedRulesChapterBuilder.ID))
+        .flatMap(PolicyChapter::allClauses)
+        .flatMap(PolicyClause::rules);
   }
 
   /** Returns every distinct rule in order, including additional rules. */
   public List<Rule> rules() {
     Map<String, Rule> rules = new LinkedHashMap<>();
-    clauses().flatMap(Clause::rules).forEach(rule -> rules.putIfAbsent(rule.id().value(), rule));
+    clauses()
+        .flatMap(PolicyClause::rules)
+        .forEach(rule -> rules.putIfAbsent(rule.id().value(), rule));
     return List.copyOf(rules.values());
   }
 
@@ -106,7 +111,7 @@ public record PlainPolicy(
    * Returns the rules that depend on an interpretation of the source document, which the
    * partnership should confirm.
    */
-  public List<Rule> readings() {
+  public List<Rule> rulesToConfirm() {
     return rules().stream().filter(rule -> rule.assumed().isPresent()).toList();
   }
 }

@@ -41,7 +41,7 @@ public record PolicyChanges(List<Changed> all) {
     }
 
     /** Returns whether a change from another diff concerns the same sentence. */
-    public boolean isAboutTheSameAs(Changed other) {
+    public boolean concernsSameSentenceAs(Changed other) {
       if (topic.equals(THE_RULE)) {
         return topic.equals(other.topic) && rule.equals(other.rule);
       }
@@ -58,18 +58,21 @@ public record PolicyChanges(List<Changed> all) {
    * @param part the enclosing review type, body or other item that has its own sentences and
    *     chapters
    */
-  private record Place(String chapter, String title, String part) {
-    static Place of(Chapter chapter, Optional<Place> above) {
+  private record ChapterRef(String chapter, String title, String part) {
+    static ChapterRef of(PolicyChapter chapter, Optional<ChapterRef> above) {
       return above
-          .map(its -> new Place(chapter.id(), its.part + ", " + chapter.title(), its.part))
-          .orElse(new Place(chapter.id(), chapter.title(), chapter.title()));
+          .map(
+              chapterRef ->
+                  new ChapterRef(
+                      chapter.id(), chapterRef.part + ", " + chapter.title(), chapterRef.part))
+          .orElse(new ChapterRef(chapter.id(), chapter.title(), chapter.title()));
     }
   }
 
-  private record Said(
-      List<Place> places, String topic, String rule, String at, List<String> lines) {
+  private record DiffItem(
+      List<ChapterRef> places, String topic, String rule, String at, List<String> lines) {
     /** Compares topic and chapter. A rule is matched by id, whatever its chapter. */
-    boolean isOfTheSame(Said other) {
+    boolean hasSameSubject(DiffItem other) {
       return topic.equals(other.topic)
           && (topic.equals(THE_RULE)
               ? rule.equals(other.rule)
@@ -77,8 +80,8 @@ public record PolicyChanges(List<Changed> all) {
     }
 
     /** Returns whether the two are versions of the same sentence under the same rule. */
-    boolean standsFor(Said other) {
-      return isOfTheSame(other)
+    boolean correspondsTo(DiffItem other) {
+      return hasSameSubject(other)
           && rule.equals(other.rule)
           && (topic.equals(THE_RULE) || at.equals(other.at));
     }
@@ -87,28 +90,28 @@ public record PolicyChanges(List<Changed> all) {
      * A looser match by path, for a rule that was added, removed or replaced (such as a first
      * quorum) and for a renamed glossary term.
      */
-    boolean tookThePlaceOf(Said other) {
+    boolean replaces(DiffItem other) {
       return at.equals(other.at)
           && !topic.equals(THE_RULE)
-          && (isOfTheSame(other) || (renamed(other) && rule.isEmpty()));
+          && (hasSameSubject(other) || (renamed(other) && rule.isEmpty()));
     }
 
-    private boolean renamed(Said other) {
+    private boolean renamed(DiffItem other) {
       return rule.equals(other.rule) && places.equals(other.places);
     }
 
-    boolean same(Said other) {
-      return isOfTheSame(other) && lines.equals(other.lines);
+    boolean same(DiffItem other) {
+      return hasSameSubject(other) && lines.equals(other.lines);
     }
 
-    Said alsoIn(Place place) {
-      return new Said(
+    DiffItem alsoIn(ChapterRef place) {
+      return new DiffItem(
           Stream.concat(places.stream(), Stream.of(place)).toList(), topic, rule, at, lines);
     }
 
     /** Returns the lines prefixed with the topic. */
     List<String> named() {
-      return List.of(topic + ": " + Statement.inOne(lines));
+      return List.of(topic + ": " + PolicyStatement.joinLines(lines));
     }
 
     String part() {
@@ -119,7 +122,7 @@ public record PolicyChanges(List<Changed> all) {
      * Returns the chapter title if the sentence is in one part, otherwise the names of the parts.
      */
     String title() {
-      List<String> parts = places.stream().map(Place::part).distinct().toList();
+      List<String> parts = places.stream().map(ChapterRef::part).distinct().toList();
       return parts.size() == 1 ? places.get(0).title : Sentence.and(parts);
     }
   }
@@ -127,77 +130,77 @@ public record PolicyChanges(List<Changed> all) {
   private static final String THE_RULE = "The rule";
 
   /** The longest list that is always shown in full. */
-  private static final int FEW = 6;
+  private static final int MAX_FULL_LIST = 6;
 
   /** Keys that differ in every version and are left out of the diff. */
-  private static final Set<String> OF_EACH = Set.of("version", "in force from", "changes");
+  private static final Set<String> RELEASE_KEYS = Set.of("version", "in force from", "changes");
 
   public PolicyChanges {
     all = List.copyOf(all);
   }
 
   /** Diffs two policies, part by part in the order of the newer one. Removals come last. */
-  public static PolicyChanges between(PlainPolicy was, PlainPolicy is) {
-    List<Said> before = said(was);
-    List<Said> now = said(is);
-    List<Said> gone = without(before, now);
-    Map<Said, Optional<Said>> changed = new LinkedHashMap<>();
-    for (Said one : without(now, before)) {
-      Optional<Said> old = gone.stream().filter(one::standsFor).findFirst();
+  public static PolicyChanges between(PlainPolicy oldPolicy, PlainPolicy newPolicy) {
+    List<DiffItem> before = flatten(oldPolicy);
+    List<DiffItem> now = flatten(newPolicy);
+    List<DiffItem> gone = without(before, now);
+    Map<DiffItem, Optional<DiffItem>> changed = new LinkedHashMap<>();
+    for (DiffItem diffItem : without(now, before)) {
+      Optional<DiffItem> old = gone.stream().filter(diffItem::correspondsTo).findFirst();
       old.ifPresent(gone::remove);
-      changed.put(one, old);
+      changed.put(diffItem, old);
     }
     changed.replaceAll(
-        (one, old) -> {
-          Optional<Said> other =
-              old.isPresent() ? old : gone.stream().filter(one::tookThePlaceOf).findFirst();
+        (diffItem, old) -> {
+          Optional<DiffItem> other =
+              old.isPresent() ? old : gone.stream().filter(diffItem::replaces).findFirst();
           other.ifPresent(gone::remove);
           return other;
         });
     Map<String, List<Changed>> parts = new LinkedHashMap<>();
     Stream.concat(now.stream(), before.stream())
-        .forEach(one -> parts.putIfAbsent(one.part(), new ArrayList<>()));
-    changed.forEach((one, old) -> add(parts, one, changed(one, old)));
-    gone.forEach(one -> add(parts, one, of(one, one.lines(), List.of())));
+        .forEach(diffItem -> parts.putIfAbsent(diffItem.part(), new ArrayList<>()));
+    changed.forEach((diffItem, old) -> add(parts, diffItem, changed(diffItem, old)));
+    gone.forEach(diffItem -> add(parts, diffItem, of(diffItem, diffItem.lines(), List.of())));
     return new PolicyChanges(parts.values().stream().flatMap(List::stream).toList());
   }
 
-  private static void add(Map<String, List<Changed>> parts, Said one, Changed changed) {
-    parts.computeIfAbsent(one.part(), part -> new ArrayList<>()).add(changed);
+  private static void add(Map<String, List<Changed>> parts, DiffItem diffItem, Changed changed) {
+    parts.computeIfAbsent(diffItem.part(), part -> new ArrayList<>()).add(changed);
   }
 
-  private static List<Said> without(List<Said> some, List<Said> others) {
-    List<Said> left = new ArrayList<>(others);
-    List<Said> all = new ArrayList<>();
-    for (Said one : some) {
-      Optional<Said> same = left.stream().filter(one::same).findFirst();
-      same.ifPresentOrElse(left::remove, () -> all.add(one));
+  private static List<DiffItem> without(List<DiffItem> diffItems, List<DiffItem> others) {
+    List<DiffItem> left = new ArrayList<>(others);
+    List<DiffItem> all = new ArrayList<>();
+    for (DiffItem diffItem : diffItems) {
+      Optional<DiffItem> same = left.stream().filter(diffItem::same).findFirst();
+      same.ifPresentOrElse(left::remove, () -> all.add(diffItem));
     }
     return all;
   }
 
-  private static Changed changed(Said now, Optional<Said> old) {
+  private static Changed changed(DiffItem now, Optional<DiffItem> old) {
     if (old.isEmpty()) {
       return of(now, List.of(), now.lines());
     }
     if (!now.topic().equals(old.get().topic())) {
-      Said unnamed = new Said(now.places(), "", now.rule(), now.at(), List.of());
+      DiffItem unnamed = new DiffItem(now.places(), "", now.rule(), now.at(), List.of());
       return of(unnamed, old.get().named(), now.named());
     }
     List<String> was = old.get().lines();
     List<String> is = now.lines();
     return now.topic().equals(THE_RULE)
         ? of(now, different(was, is), different(is, was))
-        : of(now, told(was, is), told(is, was));
+        : of(now, abridge(was, is), abridge(is, was));
   }
 
   /**
    * Returns a rule's text and only those of its other lines that differ, since each can be read
    * alone.
    */
-  private static List<String> different(List<String> some, List<String> others) {
+  private static List<String> different(List<String> lines, List<String> others) {
     return Stream.concat(
-            some.stream().limit(1), some.stream().skip(1).filter(line -> !others.contains(line)))
+            lines.stream().limit(1), lines.stream().skip(1).filter(line -> !others.contains(line)))
         .toList();
   }
 
@@ -206,64 +209,64 @@ public record PolicyChanges(List<Changed> all) {
    * context, so a short or reordered list is shown in full; in a long one, runs of unchanged items
    * become a count.
    */
-  private static List<String> told(List<String> some, List<String> others) {
-    List<String> list = some.subList(1, some.size());
+  private static List<String> abridge(List<String> lines, List<String> others) {
+    List<String> list = lines.subList(1, lines.size());
     List<String> other = others.subList(1, others.size());
-    if (Math.max(list.size(), other.size()) <= FEW
-        || !both(list, other).equals(both(other, list))) {
-      return some;
+    if (Math.max(list.size(), other.size()) <= MAX_FULL_LIST
+        || !commonLines(list, other).equals(commonLines(other, list))) {
+      return lines;
     }
-    List<String> told = new ArrayList<>(some.subList(0, 1));
+    List<String> told = new ArrayList<>(lines.subList(0, 1));
     int same = 0;
     for (String line : list) {
       if (other.contains(line)) {
         same++;
       } else {
-        counted(same, told);
+        addUnchangedCount(same, told);
         told.add(line);
         same = 0;
       }
     }
-    counted(same, told);
+    addUnchangedCount(same, told);
     return told;
   }
 
-  private static List<String> both(List<String> some, List<String> others) {
-    return some.stream().filter(others::contains).toList();
+  private static List<String> commonLines(List<String> lines, List<String> others) {
+    return lines.stream().filter(others::contains).toList();
   }
 
-  private static void counted(int same, List<String> told) {
+  private static void addUnchangedCount(int same, List<String> told) {
     if (same > 0) {
       told.add(same == 1 ? "one that has not changed" : same + " that have not changed");
     }
   }
 
-  private static Changed of(Said one, List<String> was, List<String> is) {
+  private static Changed of(DiffItem diffItem, List<String> was, List<String> is) {
     return new Changed(
-        one.places().stream().map(Place::chapter).distinct().toList(),
-        one.title(),
-        one.topic(),
-        one.rule(),
-        one.at(),
+        diffItem.places().stream().map(ChapterRef::chapter).distinct().toList(),
+        diffItem.title(),
+        diffItem.topic(),
+        diffItem.rule(),
+        diffItem.at(),
         was,
         is);
   }
 
-  private static List<Said> said(PlainPolicy policy) {
-    List<Said> all = new ArrayList<>();
+  private static List<DiffItem> flatten(PlainPolicy policy) {
+    List<DiffItem> all = new ArrayList<>();
     for (Glossary glossary : policy.glossaries()) {
       glossary.terms().stream()
-          .filter(term -> !OF_EACH.contains(term.at()))
-          .forEach(term -> all.add(said(glossary, term)));
+          .filter(term -> !RELEASE_KEYS.contains(term.at()))
+          .forEach(term -> all.add(flatten(glossary, term)));
     }
     Map<String, Integer> rules = new HashMap<>();
-    policy.chapters().forEach(chapter -> said(chapter, Optional.empty(), rules, all));
+    policy.chapters().forEach(chapter -> flatten(chapter, Optional.empty(), rules, all));
     return all;
   }
 
-  private static Said said(Glossary glossary, Term term) {
-    return new Said(
-        List.of(new Place(glossary.id(), glossary.title(), glossary.title())),
+  private static DiffItem flatten(Glossary glossary, Term term) {
+    return new DiffItem(
+        List.of(new ChapterRef(glossary.id(), glossary.title(), glossary.title())),
         term.name(),
         "",
         term.at(),
@@ -276,35 +279,42 @@ public record PolicyChanges(List<Changed> all) {
    *
    * @param rules the index in {@code all} of each rule emitted so far
    */
-  private static void said(
-      Chapter chapter, Optional<Place> above, Map<String, Integer> rules, List<Said> all) {
-    Place place = Place.of(chapter, above);
-    for (Clause clause : chapter.clauses()) {
+  private static void flatten(
+      PolicyChapter chapter,
+      Optional<ChapterRef> above,
+      Map<String, Integer> rules,
+      List<DiffItem> all) {
+    ChapterRef place = ChapterRef.of(chapter, above);
+    for (PolicyClause clause : chapter.clauses()) {
       for (Rule rule : clause.rules().toList()) {
         Integer told = rules.putIfAbsent(rule.id().value(), all.size());
         if (told == null) {
-          all.add(new Said(List.of(place), THE_RULE, rule.id().value(), chapter.at(), rule(rule)));
+          all.add(
+              new DiffItem(List.of(place), THE_RULE, rule.id().value(), chapter.at(), rule(rule)));
         } else {
           all.set(told, all.get(told).alsoIn(place));
         }
       }
-      for (Statement one : clause.statements()) {
+      for (PolicyStatement policyStatement : clause.statements()) {
         all.add(
-            new Said(
+            new DiffItem(
                 List.of(place),
-                one.topic(),
+                policyStatement.topic(),
                 clause.rule().id().value(),
-                one.at(),
-                one.lines().toList()));
+                policyStatement.at(),
+                policyStatement.lines().toList()));
       }
     }
-    Optional<Place> part = chapter.clauses().isEmpty() ? above : above.or(() -> Optional.of(place));
-    chapter.chapters().forEach(below -> said(below, part, rules, all));
+    Optional<ChapterRef> part =
+        chapter.clauses().isEmpty() ? above : above.or(() -> Optional.of(place));
+    chapter.chapters().forEach(below -> flatten(below, part, rules, all));
   }
 
   private static List<String> rule(Rule rule) {
     return Stream.of(
-            Stream.of("“" + rule.says() + "” " + rule.cites().words(), Clause.whenNotKept(rule)),
+            Stream.of(
+                "“" + rule.says() + "” " + rule.cites().words(),
+                PolicyClause.describeEnforcement(rule)),
             rule.assumed().map(reading -> "Our reading: " + reading).stream())
         .flatMap(lines -> lines)
         .toList();

@@ -2,7 +2,7 @@ package org.candour.config.proof;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.candour.config.tree.Node;
+import org.candour.config.tree.YamlNode;
 
 /**
  * A framework mutated in one place.
@@ -10,14 +10,14 @@ import org.candour.config.tree.Node;
  * @param path the document path of the change
  * @param what a description of the change
  * @param rule the rule that governs that path, if any
- * @param bent builds the mutated document lazily, because there are thousands of mutations
+ * @param mutated builds the mutated document lazily, because there are thousands of mutations
  */
-record Mutation(String path, String what, Optional<String> rule, Supplier<Node.Keys> bent) {
-  Node.Keys root() {
-    return bent.get();
+record Mutation(String path, String what, Optional<String> rule, Supplier<YamlNode.Keys> mutated) {
+  YamlNode.Keys root() {
+    return mutated.get();
   }
 
-  String words() {
+  String describe() {
     return path + ": " + what;
   }
 }

@@ -9,11 +9,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.casework.request.BundledUpdate;
 import org.candour.casework.store.policy.PolicyText;
-import org.candour.config.Catalogue;
-import org.candour.config.edit.Layout;
-import org.candour.config.edit.Merge;
-import org.candour.config.edit.Release;
-import org.candour.config.form.OwnNumbers;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.edit.ReleaseMetadata;
+import org.candour.config.edit.ThreeWayMerge;
+import org.candour.config.edit.YamlLayout;
+import org.candour.config.form.RuleNumberCollisionResolver;
 import org.candour.tenancy.PartnershipId;
 
 /**
@@ -31,10 +31,10 @@ final class BundledUpdates {
 
   /** The bundled version that the latest traceable text derives from, unless it is the newest. */
   static Optional<Integer> outdatedVersion(PartnershipId partnership, List<String> latestFirst) {
-    if (!Catalogue.partnerships().contains(partnership)) {
+    if (!BundledFrameworks.partnerships().contains(partnership)) {
       return Optional.empty();
     }
-    int newest = Catalogue.newest(partnership);
+    int newest = BundledFrameworks.newestVersion(partnership);
     return latestFirst.stream()
         .flatMap(text -> marker(text).or(() -> identicalVersion(partnership, text)).stream())
         .findFirst()
@@ -42,36 +42,38 @@ final class BundledUpdates {
   }
 
   private static Optional<Integer> identicalVersion(PartnershipId partnership, String text) {
-    String content = Release.without(text);
-    return IntStream.iterate(Catalogue.newest(partnership), v -> v >= 1, v -> v - 1)
+    String content = ReleaseMetadata.strip(text);
+    return IntStream.iterate(BundledFrameworks.newestVersion(partnership), v -> v >= 1, v -> v - 1)
         .boxed()
-        .filter(version -> Release.without(text(partnership, version)).equals(content))
+        .filter(version -> ReleaseMetadata.strip(text(partnership, version)).equals(content))
         .findFirst();
   }
 
   /** Where both changed the same part, the partnership's value stays. */
   static BundledUpdate apply(PartnershipId partnership, int since, PolicyText own) {
-    int newest = Catalogue.newest(partnership);
+    int newest = BundledFrameworks.newestVersion(partnership);
     // The number, date and summary are set on sending for approval, so they are no part of this.
-    String base = DraftPolicies.unsent(text(partnership, since), own.text());
-    String bundled = DraftPolicies.unsent(text(partnership, newest), own.text());
+    String base = DraftPolicies.resetReleaseMetadata(text(partnership, since), own.text());
+    String bundled = DraftPolicies.resetReleaseMetadata(text(partnership, newest), own.text());
     String ownText = withMarker(own.text(), Optional.empty());
-    boolean unchanged = Release.without(base).equals(Release.without(ownText));
+    boolean unchanged = ReleaseMetadata.strip(base).equals(ReleaseMetadata.strip(ownText));
 
-    OwnNumbers numbers = OwnNumbers.of(base, ownText, bundled, List.of());
-    Merge policy = Merge.of(base, unchanged ? base : ownText, numbers.policy(bundled));
-    Merge examples =
-        Merge.of(
-            Catalogue.examplesText(partnership, since),
+    RuleNumberCollisionResolver numbers =
+        RuleNumberCollisionResolver.of(base, ownText, bundled, List.of());
+    ThreeWayMerge policy =
+        ThreeWayMerge.of(base, unchanged ? base : ownText, numbers.applyToPolicy(bundled));
+    ThreeWayMerge examples =
+        ThreeWayMerge.of(
+            BundledFrameworks.examplesText(partnership, since),
             own.examples(),
-            numbers.examples(Catalogue.examplesText(partnership, newest)));
+            numbers.applyToExamples(BundledFrameworks.examplesText(partnership, newest)));
     return new BundledUpdate(
         newest,
         IntStream.rangeClosed(since + 1, newest).mapToObj(v -> note(partnership, v)).toList(),
         bundled,
         new PolicyText(withMarker(policy.text(), Optional.of(newest)), examples.text()),
         Stream.concat(policy.clashes().stream(), examples.clashes().stream())
-            .map(PublishedPolicies::clash)
+            .map(YamlPolicyTexts::clash)
             .toList());
   }
 
@@ -91,13 +93,13 @@ final class BundledUpdates {
   }
 
   private static String note(PartnershipId partnership, int version) {
-    return Layout.of(text(partnership, version))
+    return YamlLayout.of(text(partnership, version))
         .flatMap(layout -> layout.value("changes"))
         .orElseThrow()
         .toString();
   }
 
   private static String text(PartnershipId partnership, int version) {
-    return new String(Catalogue.text(partnership, version), StandardCharsets.UTF_8);
+    return new String(BundledFrameworks.text(partnership, version), StandardCharsets.UTF_8);
   }
 }

@@ -10,20 +10,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.casework.store.policy.ChangedSentence;
 import org.candour.casework.store.policy.PolicyText;
+import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
-import org.candour.config.Posted;
-import org.candour.config.ReadFramework;
-import org.candour.config.defect.Defect;
-import org.candour.config.edit.Edit;
-import org.candour.config.edit.Layout;
-import org.candour.config.example.Result;
-import org.candour.config.form.Manuscript;
-import org.candour.config.form.PlainChecks;
-import org.candour.config.form.ReadDraft;
-import org.candour.config.mending.ExampleFaults;
+import org.candour.config.UploadContext;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlLayout;
+import org.candour.config.example.ExampleResult;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.mending.ExampleProblems;
 import org.candour.config.plain.PlainPolicy;
 import org.candour.config.plain.PolicyChanges;
-import org.candour.config.plain.Statement;
+import org.candour.config.plain.PolicyStatement;
 import org.candour.framework.Framework;
 import org.candour.rule.Reason;
 
@@ -36,10 +36,10 @@ public final class DraftPolicies {
   private static final LocalDate BEFORE_EXAMPLES = LocalDate.of(2026, 1, 1);
 
   /** The maximum number of changes in a summary. */
-  private static final int FEW = 6;
+  private static final int MAX_SUMMARY_CHANGES = 6;
 
   /** The keys that the service writes into a policy when it is submitted for approval. */
-  private static final List<String> WRITTEN = List.of("version", "in force from", "changes");
+  private static final List<String> RELEASE_KEYS = List.of("version", "in force from", "changes");
 
   private DraftPolicies() {}
 
@@ -49,7 +49,7 @@ public final class DraftPolicies {
   }
 
   /** Returns the changes from {@code base} to {@code text} that {@code later} changes again. */
-  static List<ChangedSentence> undone(String base, String text, String later) {
+  static List<ChangedSentence> overriddenChanges(String base, String text, String later) {
     return both(changes(base, text), changes(text, later));
   }
 
@@ -57,15 +57,18 @@ public final class DraftPolicies {
    * Returns the changes from {@code base} to {@code text} where {@code later} also differs from
    * {@code base}.
    */
-  static List<ChangedSentence> kept(String base, String text, String later) {
+  static List<ChangedSentence> retainedChanges(String base, String text, String later) {
     return both(changes(base, text), changes(base, later));
   }
 
-  /** Returns the changes in {@code others} that concern a sentence also changed in {@code some}. */
+  /**
+   * Returns the changes in {@code others} that concern a sentence also changed in {@code changeds}.
+   */
   private static List<ChangedSentence> both(
-      List<PolicyChanges.Changed> some, List<PolicyChanges.Changed> others) {
+      List<PolicyChanges.Changed> changeds, List<PolicyChanges.Changed> others) {
     return others.stream()
-        .filter(other -> some.stream().anyMatch(one -> one.isAboutTheSameAs(other)))
+        .filter(
+            other -> changeds.stream().anyMatch(changed -> changed.concernsSameSentenceAs(other)))
         .map(DraftPolicies::sentence)
         .toList();
   }
@@ -74,22 +77,24 @@ public final class DraftPolicies {
     if (was.equals(is)) {
       return List.of();
     }
-    Optional<PlainPolicy> before = ReadDraft.policy(was, Posted.unknown());
-    Optional<PlainPolicy> now = ReadDraft.policy(is, Posted.unknown());
+    Optional<PlainPolicy> before = ParsedDraft.policy(was, UploadContext.unknown());
+    Optional<PlainPolicy> now = ParsedDraft.policy(is, UploadContext.unknown());
     return before.isPresent() && now.isPresent()
         ? PolicyChanges.between(before.get(), now.get()).all()
         : List.of();
   }
 
-  private static ChangedSentence sentence(PolicyChanges.Changed one) {
-    return new ChangedSentence(one.title(), words(one, one.was()), words(one, one.is()));
+  private static ChangedSentence sentence(PolicyChanges.Changed changed) {
+    return new ChangedSentence(
+        changed.title(), words(changed, changed.was()), words(changed, changed.is()));
   }
 
   /** Formats a sentence with its topic and the relevant list items. */
-  private static String words(PolicyChanges.Changed one, List<String> lines) {
+  private static String words(PolicyChanges.Changed changed, List<String> lines) {
     return lines.isEmpty()
         ? ""
-        : (one.topic().isEmpty() ? "" : one.topic() + ": ") + Statement.inOne(lines);
+        : (changed.topic().isEmpty() ? "" : changed.topic() + ": ")
+            + PolicyStatement.joinLines(lines);
   }
 
   /**
@@ -98,14 +103,15 @@ public final class DraftPolicies {
    *
    * @param before the previous text, which supplies the names of removed items
    */
-  static List<Reason> against(PolicyText policy, String before, Posted posted, LocalDate since) {
-    PlainChecks plain = PlainChecks.of(policy.text(), before);
-    ReadFramework read = new FrameworkReader().read(bytes(policy.text()), posted);
+  static List<Reason> publicationBlockers(
+      PolicyText policy, String before, UploadContext posted, LocalDate since) {
+    FormErrorFormatter plain = FormErrorFormatter.of(policy.text(), before);
+    FrameworkReadResult read = new FrameworkReader().read(bytes(policy.text()), posted);
     if (read.framework().isEmpty()) {
       return defects(read.defects(), policy.text(), plain, "");
     }
-    ExampleFaults examples =
-        ExampleFaults.of(held(read.framework().get(), since), read.examples(), policy);
+    ExampleProblems examples =
+        ExampleProblems.of(backdated(read.framework().get(), since), read.examples(), policy);
     return Stream.concat(
             defects(examples.defects(), policy.examples(), plain, " of the examples").stream(),
             examples.failing().stream().map(result -> failing(result, plain)))
@@ -113,16 +119,16 @@ public final class DraftPolicies {
   }
 
   /** Backdates a draft to {@code since}, or to before the examples start if that is earlier. */
-  public static Framework held(Framework draft, LocalDate since) {
+  public static Framework backdated(Framework draft, LocalDate since) {
     return draft.as(draft.version(), since.isAfter(BEFORE_EXAMPLES) ? BEFORE_EXAMPLES : since);
   }
 
   /** Returns the validation errors of a text, ignoring its separate examples. */
-  static List<Reason> defects(String text, Posted posted) {
-    ReadFramework read = new FrameworkReader().read(bytes(text), posted);
+  static List<Reason> defects(String text, UploadContext posted) {
+    FrameworkReadResult read = new FrameworkReader().read(bytes(text), posted);
     return read.framework().isPresent()
         ? List.of()
-        : defects(read.defects(), text, PlainChecks.of(text), "");
+        : defects(read.defects(), text, FormErrorFormatter.of(text), "");
   }
 
   /**
@@ -130,69 +136,72 @@ public final class DraftPolicies {
    * does not parse.
    */
   private static List<Reason> defects(
-      List<Defect> defects, String yaml, PlainChecks plain, String of) {
-    Optional<Manuscript> text = Manuscript.of(yaml);
+      List<FrameworkError> defects, String yaml, FormErrorFormatter plain, String of) {
+    Optional<EditablePolicy> text = EditablePolicy.of(yaml);
     return defects.stream()
         .map(
             defect -> {
-              String part = text.map(its -> its.trail(defect.place().path())).orElse("");
+              String part =
+                  text.map(editablePolicy -> editablePolicy.breadcrumb(defect.place().path()))
+                      .orElse("");
               return Reason.input(
                       "text",
                       (part.isEmpty() ? "Line " + defect.place().line() + of : part)
                           + ": "
-                          + plain.says(defect))
-                  .toMend(plain.mend(defect));
+                          + plain.message(defect))
+                  .withRemedy(plain.suggestedFix(defect));
             })
         .toList();
   }
 
-  private static Reason failing(Result result, PlainChecks plain) {
+  private static Reason failing(ExampleResult result, FormErrorFormatter plain) {
     return Reason.input(
             "examples",
             "The example “"
                 + result.name()
                 + "” expects something else. "
-                + plain.words(String.join(" ", result.differences())))
-        .toMend("Change the policy, or say in the example what you want now.");
+                + plain.withDisplayNames(String.join(" ", result.differences())))
+        .withRemedy("Change the policy, or say in the example what you want now.");
   }
 
   /** Returns the text for publication, with its version, effective date and summary of changes. */
-  static String released(String text, int version, LocalDate from, String summary) {
+  static String withReleaseMetadata(String text, int version, LocalDate from, String summary) {
     Map<String, String> set = new LinkedHashMap<>();
     set.put("version", Integer.toString(version));
     set.put("in force from", from.toString());
     set.put("changes", summary);
     String released = text;
-    for (Map.Entry<String, String> one : set.entrySet()) {
-      boolean there = Layout.of(released).map(its -> its.has(one.getKey())).orElse(false);
-      Edit edit =
-          there
-              ? new Edit.Put(one.getKey(), one.getValue())
-              : new Edit.Add("", Optional.of(one.getKey()), one.getValue());
-      released = edit.on(released);
+    for (Map.Entry<String, String> entry : set.entrySet()) {
+      boolean exists =
+          YamlLayout.of(released).map(yamlLayout -> yamlLayout.has(entry.getKey())).orElse(false);
+      YamlEdit edit =
+          exists
+              ? new YamlEdit.Put(entry.getKey(), entry.getValue())
+              : new YamlEdit.Add("", Optional.of(entry.getKey()), entry.getValue());
+      released = edit.applyTo(released);
     }
     return released;
   }
 
   /** Resets the version, effective date and summary to their values in {@code base}. */
-  static String unsent(String text, String base) {
-    Optional<Layout> as = Layout.of(base);
+  static String resetReleaseMetadata(String text, String base) {
+    Optional<YamlLayout> as = YamlLayout.of(base);
     String unsent = text;
-    for (String key : WRITTEN) {
-      Optional<Layout> now = Layout.of(unsent);
+    for (String key : RELEASE_KEYS) {
+      Optional<YamlLayout> now = YamlLayout.of(unsent);
       if (now.isEmpty() || as.isEmpty() || now.get().value(key).equals(as.get().value(key))) {
         continue;
       }
-      Edit edit =
+      YamlEdit edit =
           as.get()
               .value(key)
-              .<Edit>map(
-                  its ->
+              .<YamlEdit>map(
+                  baseValue ->
                       now.get().has(key)
-                          ? new Edit.Put(key, its)
-                          : new Edit.Add("", Optional.of(key), its))
-              .orElse(new Edit.Remove(key));
-      unsent = edit.on(unsent);
+                          ? new YamlEdit.Put(key, baseValue)
+                          : new YamlEdit.Add("", Optional.of(key), baseValue))
+              .orElse(new YamlEdit.Remove(key));
+      unsent = edit.applyTo(unsent);
     }
     return unsent;
   }
@@ -200,18 +209,18 @@ public final class DraftPolicies {
   /** Drafts a short summary of the changes, for the submitter to improve. */
   public static String summary(List<ChangedSentence> changes) {
     List<String> lines = new ArrayList<>();
-    changes.stream().limit(FEW).map(DraftPolicies::line).forEach(lines::add);
-    if (changes.size() > FEW) {
-      lines.add("And " + (changes.size() - FEW) + " more.");
+    changes.stream().limit(MAX_SUMMARY_CHANGES).map(DraftPolicies::line).forEach(lines::add);
+    if (changes.size() > MAX_SUMMARY_CHANGES) {
+      lines.add("And " + (changes.size() - MAX_SUMMARY_CHANGES) + " more.");
     }
     return String.join(" ", lines);
   }
 
-  private static String line(ChangedSentence one) {
+  private static String line(ChangedSentence changedSentence) {
     String says =
-        one.is().isEmpty()
-            ? one.chapter() + ": no longer “" + one.was() + "”"
-            : one.chapter() + ": " + one.is();
+        changedSentence.is().isEmpty()
+            ? changedSentence.chapter() + ": no longer “" + changedSentence.was() + "”"
+            : changedSentence.chapter() + ": " + changedSentence.is();
     return says.endsWith(".") ? says : says + ".";
   }
 

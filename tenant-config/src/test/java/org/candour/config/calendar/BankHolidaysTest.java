@@ -105,15 +105,16 @@ class BankHolidaysTest {
 
   @Test
   void are_the_same_in_wales_as_in_england() {
-    Map<LocalDate, String> england = Published.in("eng", KNOWN_FROM, KNOWN_UNTIL);
+    Map<LocalDate, String> england = JollydayHolidayLoader.load("eng", KNOWN_FROM, KNOWN_UNTIL);
 
-    assertEquals(england, Published.in("wls", KNOWN_FROM, KNOWN_UNTIL));
+    assertEquals(england, JollydayHolidayLoader.load("wls", KNOWN_FROM, KNOWN_UNTIL));
   }
 
   @Test
   void are_known_to_the_end_of_2028_and_not_guessed_beyond() {
     assertEquals(LocalDate.of(2028, 12, 31), calendar.knownUntil());
-    assertTrue(calendar.works(LocalDate.of(2029, 3, 30)), "Good Friday 2029 is not published");
+    assertTrue(
+        calendar.isWorkingDay(LocalDate.of(2029, 3, 30)), "Good Friday 2029 is not published");
   }
 
   @Test
@@ -139,9 +140,9 @@ class BankHolidaysTest {
     WorkingCalendar own =
         BankHolidays.of(ENGLAND_AND_WALES, "a partnership", 3, Map.of(closed, "Offices closed"));
 
-    assertFalse(own.works(closed));
-    assertFalse(own.works(LocalDate.of(2026, 12, 28)));
-    assertTrue(calendar.works(closed));
+    assertFalse(own.isWorkingDay(closed));
+    assertFalse(own.isWorkingDay(LocalDate.of(2026, 12, 28)));
+    assertTrue(calendar.isWorkingDay(closed));
     assertEquals("a partnership version 3", own.toString());
   }
 }

@@ -11,9 +11,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import org.candour.config.Catalogue;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
-import org.candour.config.ReadFramework;
 import org.candour.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -89,8 +89,8 @@ class OtherRegionsTest {
     published("northern-ireland", year, days);
   }
 
-  private static ReadFramework inRegion(String region) {
-    String kent = new String(Catalogue.text(new PartnershipId("kent")), UTF_8);
+  private static FrameworkReadResult inRegion(String region) {
+    String kent = new String(BundledFrameworks.text(new PartnershipId("kent")), UTF_8);
     return new FrameworkReader()
         .read(kent.replace("holidays: england-and-wales", "holidays: " + region).getBytes(UTF_8));
   }
@@ -98,7 +98,7 @@ class OtherRegionsTest {
   /** The error for an unknown region lists the valid regions. */
   @Test
   void are_there_for_every_region_that_a_framework_may_name() {
-    String told = inRegion("atlantis").defects().get(0).words();
+    String told = inRegion("atlantis").defects().get(0).describe();
     for (String region : BankHolidays.regions()) {
       assertTrue(told.contains(region), told);
       assertEquals(region, inRegion(region).framework().orElseThrow().bankHolidays());

@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.candour.config.Catalogue;
+import org.candour.config.BundledFrameworks;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class PolicyCommandTest {
 
   @BeforeEach
   void read() {
-    text = new String(Catalogue.text(Catalogue.example()), StandardCharsets.UTF_8);
+    text = new String(BundledFrameworks.text(BundledFrameworks.example()), StandardCharsets.UTF_8);
   }
 
   private String file(String name, String content) throws IOException {
@@ -44,7 +44,7 @@ class PolicyCommandTest {
   }
 
   @Test
-  void is_checked_and_each_defect_has_its_place() throws IOException {
+  void is_validated_and_each_error_has_a_location() throws IOException {
     assertEquals(PolicyCommand.FINE, run("check", file("sound.yaml", text)), said);
     String wrong = file("wrong.yaml", text.replaceFirst("\nname: ", "\nnmae: "));
     assertEquals(PolicyCommand.AGAINST, run("check", wrong), said);
@@ -74,7 +74,7 @@ class PolicyCommandTest {
   }
 
   @Test
-  void is_compared_only_after_its_defects_were_said() throws IOException {
+  void is_compared_only_after_its_errors_are_reported() throws IOException {
     String was = file("was.yaml", text);
     String now = file("now.yaml", text.replaceFirst("level: refuse", "level: refues"));
     assertEquals(PolicyCommand.AGAINST, run("compare", was, now));
@@ -90,20 +90,20 @@ class PolicyCommandTest {
     String sound = file("framework.yaml", text);
     assertEquals(PolicyCommand.UNDONE, run("examples", sound));
     assertTrue(said.contains("There are no examples, neither below “examples” in " + sound), said);
-    file("examples.yaml", Catalogue.examplesText(Catalogue.example(), 1));
+    file("examples.yaml", BundledFrameworks.examplesText(BundledFrameworks.example(), 1));
     assertEquals(PolicyCommand.FINE, run("examples", sound), said);
     assertTrue(said.matches("(?s).*[1-9][0-9]* of [1-9][0-9]* examples hold\\.\\s*"), said);
   }
 
   @Test
-  void is_called_what_it_is_where_it_is_no_text() throws IOException {
+  void is_identified_if_it_is_not_text() throws IOException {
     String word = file("policy.docx", "PK\u0003\u0004 [Content_Types].xml word/document.xml");
     assertEquals(PolicyCommand.AGAINST, run("check", word));
     assertTrue(said.contains("This is a Word document, not plain text. Save it as plain"), said);
   }
 
   @Test
-  void is_sent_nowhere_without_a_service_and_what_is_not_known_is_said() throws IOException {
+  void is_not_sent_without_a_service_and_unknown_arguments_are_reported() throws IOException {
     String sound = file("sound.yaml", text);
     assertEquals(PolicyCommand.UNDONE, run("propose", sound, "--from", "2027-04-01"));
     assertTrue(said.startsWith("Set CANDOUR_"), said);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.config.form.Blank.Kind;
+import org.candour.config.form.FormField.Kind;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,45 +20,51 @@ class NamesTest {
       Set.of("partnership", "version", "in force from", "changes", "examples", "weights");
 
   @Test
-  void whateverAFrameworkNamesIsOffered() {
+  void everyReferenceInAFrameworkIsOfferedAsAnOption() {
     Set<String> missing = new TreeSet<>();
-    EveryPart.frameworks()
+    EditablePolicyFixtures.frameworks()
         .forEach(
             text -> {
               for (String at : text.layout().paths()) {
-                PartWords.part(at)
+                PolicySectionActions.definitionName(at)
                     .filter(part -> text.layout().value(at).orElse("") instanceof Map<?, ?>)
                     .filter(part -> !part.equals("example") && !text.keys(at).isEmpty())
-                    .filter(part -> !PartWords.of(text, at).what().isEmpty())
+                    .filter(part -> !PolicySectionActions.of(text, at).what().isEmpty())
                     .ifPresent(part -> missing(text, at, part, missing));
               }
             });
     assertEquals(Set.of(), missing);
   }
 
-  private static void missing(Manuscript text, String at, String part, Set<String> missing) {
-    PartForm form = PartForm.of(text, at, part);
-    List<Blank> asked = new ArrayList<>();
+  private static void missing(EditablePolicy text, String at, String part, Set<String> missing) {
+    PolicySectionForm form = PolicySectionForm.of(text, at, part);
+    List<FormField> asked = new ArrayList<>();
     now(form.blanks(), form.value(), asked);
-    for (Blank blank : asked) {
+    for (FormField blank : asked) {
       boolean chooses = blank.kind() == Kind.NAME || blank.kind() == Kind.NAMES;
       if (chooses && form.value().containsKey(blank.key()) && !blank.key().equals("tells")) {
         List<String> offered =
-            text.lexicon().picks(blank.names(), at, form.value()).stream()
-                .map(Pick::value)
+            text.lexicon().options(blank.names(), at, form.value()).stream()
+                .map(PolicyFormOption::value)
                 .toList();
-        Replies.shown(blank, form.value().get(blank.key())).stream()
-            .filter(one -> !one.equals(Replies.AS_IT_IS) && !offered.contains(one))
-            .filter(one -> !one.startsWith("next meeting of ")) // offered without "after"
-            .forEach(one -> missing.add(part + ": " + blank.key() + " " + one + " at " + at));
+        FieldValueMapper.toFormValues(blank, form.value().get(blank.key())).stream()
+            .filter(
+                reference ->
+                    !reference.equals(FieldValueMapper.AS_IT_IS) && !offered.contains(reference))
+            .filter(
+                reference -> !reference.startsWith("next meeting of ")) // offered without "after"
+            .forEach(
+                reference ->
+                    missing.add(part + ": " + blank.key() + " " + reference + " at " + at));
       }
     }
   }
 
-  private static void now(List<Blank> blanks, Map<?, ?> value, List<Blank> asked) {
-    for (Blank blank : blanks) {
+  private static void now(List<FormField> blanks, Map<?, ?> value, List<FormField> asked) {
+    for (FormField blank : blanks) {
       if (blank.kind() == Kind.WHICH) {
-        PartForm.now(blank, value).ifPresent(branch -> now(branch.blanks(), value, asked));
+        PolicySectionForm.currentBranch(blank, value)
+            .ifPresent(branch -> now(branch.blanks(), value, asked));
       } else {
         asked.add(blank);
       }
@@ -92,14 +98,14 @@ class NamesTest {
             "standing duty",
             "meeting programme",
             "fact")) {
-      textOnly(Blanks.of(part).all(), without);
+      textOnly(FormFieldFactory.of(part).all(), without);
     }
     without.removeAll(TEXT_ONLY);
     assertEquals(Set.of(), without);
   }
 
-  private static void textOnly(List<Blank> blanks, Set<String> found) {
-    for (Blank blank : blanks) {
+  private static void textOnly(List<FormField> blanks, Set<String> found) {
+    for (FormField blank : blanks) {
       if (blank.kind() == Kind.TEXT_ONLY) {
         found.add(blank.key());
       }

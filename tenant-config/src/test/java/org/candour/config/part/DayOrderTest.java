@@ -15,8 +15,8 @@ import org.candour.body.Actor;
 import org.candour.body.appointment.Appointment;
 import org.candour.body.appointment.Appointments;
 import org.candour.body.appointment.HoldsPost;
+import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
-import org.candour.config.ReadFramework;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.criteria.Value;
 import org.candour.engine.Engine;
@@ -24,15 +24,15 @@ import org.candour.engine.progress.CaseFile;
 import org.candour.engine.ruling.Proposal;
 import org.candour.engine.ruling.Ruling;
 import org.candour.framework.Framework;
-import org.candour.framework.History;
-import org.candour.journal.Basis;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Mark;
-import org.candour.journal.Subject;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.time.On;
+import org.candour.time.AtInstant;
+import org.candour.time.OnDate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -84,23 +84,24 @@ class DayOrderTest {
   private static final PersonId MANAGER = new PersonId("manager");
 
   private final Framework framework = read("born").framework().orElseThrow();
-  private final List<Entry> journal = new ArrayList<>();
+  private final List<JournalEntry> journal = new ArrayList<>();
 
-  private static ReadFramework read(String order) {
+  private static FrameworkReadResult read(String order) {
     return new FrameworkReader()
         .read(TEXT.replace("ORDER", order).getBytes(StandardCharsets.UTF_8));
   }
 
   private static Value date(String text) {
-    return Value.Partly.read(text).orElseGet(() -> new Value.Moment(new On(LocalDate.parse(text))));
+    return Value.Partly.parse(text)
+        .orElseGet(() -> new Value.Moment(new OnDate(LocalDate.parse(text))));
   }
 
-  private Ruling say(Happening... what) {
+  private Ruling submit(JournalEvent... what) {
     CaseFile caseFile =
         new CaseFile(
-            Subject.ofCase("case-1"),
+            JournalSubject.ofCase("case-1"),
             journal,
-            new History(List.of(framework)),
+            new FrameworkHistory(List.of(framework)),
             BankHolidays.of("england-and-wales"),
             new Appointments(
                 List.of(
@@ -111,14 +112,14 @@ class DayOrderTest {
                         framework.inForceFrom(),
                         Optional.empty()))));
     Ruling ruling =
-        Engine.admit(
+        Engine.validate(
             caseFile,
             new Proposal(
                 List.of(what),
-                new At(NOW),
+                new AtInstant(NOW),
                 NOW,
                 new Actor(MANAGER, "manager"),
-                Basis.ACT,
+                EntryBasis.ACT,
                 Optional.empty()));
     if (ruling instanceof Ruling.Admitted admitted) {
       journal.addAll(admitted.entries());
@@ -131,7 +132,7 @@ class DayOrderTest {
     for (int i = 0; i < pairs.length; i += 2) {
       facts.put(pairs[i], date(pairs[i + 1]));
     }
-    return say(new Happening.FactsRecorded(facts));
+    return submit(new JournalEvent.FactsRecorded(facts));
   }
 
   private static String refusal(Ruling ruling) {
@@ -140,7 +141,7 @@ class DayOrderTest {
 
   @Test
   void are_refused_at_the_field_where_the_framework_sets_it() {
-    say(new Happening.CaseOpened("ES-1"));
+    submit(new JournalEvent.CaseOpened("ES-1"));
     String wrong = "“Day of death” lies before “Date of birth”.";
     assertEquals(wrong, refusal(facts("born", "2019-03-04", "died-on", "2018-03-04")));
     assertInstanceOf(Ruling.Admitted.class, facts("born", "2019-03-04"));
@@ -151,25 +152,25 @@ class DayOrderTest {
   }
 
   @Test
-  void are_refused_in_a_correction_of_what_stands() {
-    say(new Happening.CaseOpened("ES-1"));
+  void are_refused_in_a_correction_of_a_recorded_fact() {
+    submit(new JournalEvent.CaseOpened("ES-1"));
     facts("born", "2019-03-04");
     facts("born", "2019-03-05", "died-on", "2020-01-01");
-    Ruling older = say(new Happening.Corrected(2, "born", Map.of("born", date("2021"))));
+    Ruling older = submit(new JournalEvent.Corrected(2, "born", Map.of("born", date("2021"))));
     assertInstanceOf(Ruling.Admitted.class, older);
     assertEquals(
         "“Day of death” lies before “Date of birth”.",
-        refusal(say(new Happening.Corrected(3, "born", Map.of("born", date("2021"))))));
+        refusal(submit(new JournalEvent.Corrected(3, "born", Map.of("born", date("2021"))))));
   }
 
   @Test
-  void are_marked_where_only_an_age_is_tested_on_that_day() {
-    say(new Happening.CaseOpened("ES-1"));
+  void are_flagged_where_only_an_age_is_tested_on_that_day() {
+    submit(new JournalEvent.CaseOpened("ES-1"));
     assertInstanceOf(Ruling.Admitted.class, facts("born", "2019-03-04", "harmed-on", "2019-01-02"));
-    List<Mark> marks = journal.get(1).verdict().marks();
+    List<EntryFlag> marks = journal.get(1).verdict().marks();
     assertEquals(
         List.of("“Day of the harm” lies before “Date of birth”. Check both dates."),
-        marks.stream().map(Mark::says).toList());
+        marks.stream().map(EntryFlag::says).toList());
     assertTrue(journal.get(1).verdict().effective());
     facts("harmed-on", "2019");
     assertEquals(List.of(), journal.get(2).verdict().marks());

@@ -1,10 +1,10 @@
 package org.candour.config.paths;
 
-import static org.candour.config.paths.Path.choice;
-import static org.candour.config.paths.Path.day;
-import static org.candour.config.paths.Path.no;
-import static org.candour.config.paths.Path.text;
-import static org.candour.config.paths.Path.yes;
+import static org.candour.config.paths.CaseDriver.choice;
+import static org.candour.config.paths.CaseDriver.day;
+import static org.candour.config.paths.CaseDriver.no;
+import static org.candour.config.paths.CaseDriver.text;
+import static org.candour.config.paths.CaseDriver.yes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,9 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.criteria.Value;
-import org.candour.engine.progress.StepStanding.State;
-import org.candour.journal.Happening.SittingPlanned;
-import org.candour.time.On;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.journal.JournalEvent.SittingPlanned;
+import org.candour.time.OnDate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 class DudleyTest {
   private static final String MEETING = "rapid-review-meeting";
 
-  private Path path;
+  private CaseDriver path;
 
   @BeforeEach
   void a_referral_on_monday_2_march_2026() {
     path =
-        Path.of("dudley")
+        CaseDriver.of("dudley")
             .post("business-manager", "partnership-chair")
             .worksFor("social-worker", "dudley-council")
             .seat("head-of-service", "dudley-council", MEETING, "local-authority")
@@ -124,7 +124,7 @@ class DudleyTest {
   }
 
   @Test
-  void a_review_that_the_national_panel_accepts_as_complete_commissions_nobody() {
+  void a_review_that_the_national_panel_accepts_as_complete_needs_no_reviewer() {
     decide("2026-03-12", "cspr");
     path.by("social-worker").does(path.done("template-to-panel"));
     path.by("business-manager")
@@ -148,12 +148,12 @@ class DudleyTest {
 
   private static SittingPlanned planned(String day) {
     return new SittingPlanned(
-        Path.REVIEW,
+        CaseDriver.REVIEW,
         "rapid-review",
         MEETING,
         "m1",
         "i1",
-        new On(java.time.LocalDate.parse(day)),
+        new OnDate(java.time.LocalDate.parse(day)),
         Map.of());
   }
 

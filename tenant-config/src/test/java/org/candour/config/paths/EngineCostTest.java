@@ -29,22 +29,22 @@ class EngineCostTest {
 
   @Test
   void with_sixty_entries_and_with_eight_times_as_many() {
-    long few = kilobytes(MiltonKeynesChild.ofLength(60));
-    long many = kilobytes(MiltonKeynesChild.ofLength(500));
+    long few = kilobytes(MiltonKeynesChildFixture.ofLength(60));
+    long many = kilobytes(MiltonKeynesChildFixture.ofLength(500));
     double times = (double) many / few;
     String seen =
         String.format(Locale.UK, "%,d kB with 60 entries, %,d kB with 500: %.2f", few, many, times);
     assertTrue(few <= MOST_KB && many <= MOST_KB_OF_MANY, seen);
   }
 
-  private static long kilobytes(Path path) {
+  private static long kilobytes(CaseDriver path) {
     assess(path, WARM);
     long before = THREADS.getCurrentThreadAllocatedBytes();
     assess(path, RUNS);
     return (THREADS.getCurrentThreadAllocatedBytes() - before) / RUNS / KB;
   }
 
-  private static void assess(Path path, int times) {
+  private static void assess(CaseDriver path, int times) {
     for (int i = 0; i < times; i++) {
       // offers and criteria tests are computed lazily
       int read =

@@ -1,10 +1,10 @@
 package org.candour.config.paths;
 
-import static org.candour.config.paths.Path.choice;
-import static org.candour.config.paths.Path.day;
-import static org.candour.config.paths.Path.no;
-import static org.candour.config.paths.Path.text;
-import static org.candour.config.paths.Path.yes;
+import static org.candour.config.paths.CaseDriver.choice;
+import static org.candour.config.paths.CaseDriver.day;
+import static org.candour.config.paths.CaseDriver.no;
+import static org.candour.config.paths.CaseDriver.text;
+import static org.candour.config.paths.CaseDriver.yes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.criteria.Value;
-import org.candour.engine.progress.StepStanding.State;
-import org.candour.journal.Happening.DisagreementRaised;
-import org.candour.journal.Happening.DisagreementSettled;
-import org.candour.journal.Happening.Extended;
-import org.candour.journal.Happening.StepDone;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.journal.JournalEvent.DisagreementRaised;
+import org.candour.journal.JournalEvent.DisagreementSettled;
+import org.candour.journal.JournalEvent.Extended;
+import org.candour.journal.JournalEvent.StepDone;
 import org.candour.quorum.vote.Ballot;
 import org.candour.quorum.vote.Vote;
 import org.candour.tenancy.PersonId;
@@ -30,12 +30,12 @@ import org.junit.jupiter.api.Test;
 class KentTest {
   private static final String GROUP = "rapid-review-group";
 
-  private Path path;
+  private CaseDriver path;
 
   @BeforeEach
   void a_notification_on_wednesday_25_march_2026() {
     path =
-        Path.of("kent")
+        CaseDriver.of("kent")
             .post(
                 "partnership-manager",
                 "director-integrated",
@@ -62,7 +62,7 @@ class KentTest {
                     "initial-assessment", text("Invented assessment.")))
             .does(
                 new StepDone(
-                    Path.REVIEW,
+                    CaseDriver.REVIEW,
                     "national-notification",
                     java.util.Optional.empty(),
                     java.util.Optional.empty(),
@@ -81,15 +81,15 @@ class KentTest {
   @Test
   void only_the_local_authority_notifies_the_group() {
     String refused =
-        Path.of("kent")
+        CaseDriver.of("kent")
             .worksFor("nurse", "hospitals")
             .on("2026-03-25")
             .by("nurse")
             .refused(
-                new org.candour.journal.Happening.CaseOpened("T-2"),
-                new org.candour.journal.Happening.FactsRecorded(Map.of("panel-notified", yes())),
-                new org.candour.journal.Happening.ReviewOpened(
-                    Path.REVIEW,
+                new org.candour.journal.JournalEvent.CaseOpened("T-2"),
+                new org.candour.journal.JournalEvent.FactsRecorded(Map.of("panel-notified", yes())),
+                new org.candour.journal.JournalEvent.ReviewOpened(
+                    CaseDriver.REVIEW,
                     "rapid-review",
                     "hospitals",
                     Map.of("national-reference", text("x"), "initial-assessment", text("x"))));
@@ -102,7 +102,7 @@ class KentTest {
         path.by("nurse")
             .refused(
                 new StepDone(
-                    Path.REVIEW,
+                    CaseDriver.REVIEW,
                     "agency-summaries",
                     java.util.Optional.of("hospitals"),
                     java.util.Optional.of("death-forms"),
@@ -121,7 +121,7 @@ class KentTest {
   }
 
   @Test
-  void without_a_practice_review_it_is_said_why_nothing_more_can_be_learned() {
+  void without_a_practice_review_it_must_be_explained_why_nothing_more_can_be_learned() {
     String meeting = meets();
     String refused =
         path.refused(path.decides(GROUP, meeting, "decision", "none", answers(Map.of()), ayes()));
@@ -138,11 +138,11 @@ class KentTest {
   }
 
   @Test
-  void nobody_puts_off_a_day_that_the_timetable_fixes() {
+  void a_day_that_the_timetable_fixes_cannot_be_extended() {
     String refused =
         path.refused(
             new Extended(
-                Path.REVIEW,
+                CaseDriver.REVIEW,
                 "decision",
                 "KE-H-06",
                 LocalDate.parse("2026-05-01"),
@@ -175,11 +175,12 @@ class KentTest {
   void a_disagreement_goes_to_the_chair_of_the_executive_board() {
     meets();
     path.does(
-        new DisagreementRaised(Path.REVIEW, "decision", Map.of(), java.util.Optional.empty()));
+        new DisagreementRaised(
+            CaseDriver.REVIEW, "decision", Map.of(), java.util.Optional.empty()));
     assertEquals(State.WITH_LADDER, path.step("decision").state());
     DisagreementSettled settled =
         new DisagreementSettled(
-            Path.REVIEW,
+            CaseDriver.REVIEW,
             "decision",
             "lcspr",
             answers(Map.of()),
@@ -212,7 +213,7 @@ class KentTest {
     return "director-integrated";
   }
 
-  private org.candour.journal.Happening sent() {
+  private org.candour.journal.JournalEvent sent() {
     return path.done("outcome-to-panel", Map.of("covering-letter", yes()));
   }
 

@@ -1,16 +1,16 @@
 package org.candour.config.paths;
 
-import static org.candour.config.paths.MiltonKeynesChild.DECISION;
-import static org.candour.config.paths.MiltonKeynesChild.ayes;
-import static org.candour.config.paths.MiltonKeynesChild.vote;
-import static org.candour.config.paths.Path.text;
+import static org.candour.config.paths.CaseDriver.text;
+import static org.candour.config.paths.MiltonKeynesChildFixture.DECISION;
+import static org.candour.config.paths.MiltonKeynesChildFixture.ayes;
+import static org.candour.config.paths.MiltonKeynesChildFixture.vote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import org.candour.criteria.Answer;
 import org.candour.criteria.Value;
-import org.candour.engine.progress.StepStanding.State;
+import org.candour.engine.progress.StepStatus.State;
 import org.candour.quorum.vote.Ballot;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -19,17 +19,17 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Milton Keynes: a child's rapid review from referral to decision")
 class MiltonKeynesChildTest {
-  private Path path;
+  private CaseDriver path;
 
   @BeforeEach
   void a_referral_on_monday_2_march_2026() {
-    path = MiltonKeynesChild.referred();
+    path = MiltonKeynesChildFixture.referred();
   }
 
   /** The engine benchmark uses this journal, so it must remain valid. */
   @Test
   void goes_on_for_sixty_entries_of_decisions_challenges_and_corrections() {
-    assertEquals(60, MiltonKeynesChild.ofLength(60).journal().size());
+    assertEquals(60, MiltonKeynesChildFixture.ofLength(60).journal().size());
   }
 
   @Test
@@ -43,7 +43,7 @@ class MiltonKeynesChildTest {
   }
 
   @Test
-  void reports_the_serious_incident_test_limb_by_limb() {
+  void reports_the_serious_incident_test_per_sub_condition() {
     assertEquals(Answer.YES, path.review().tests().get(0).finding().answer());
   }
 
@@ -131,7 +131,7 @@ class MiltonKeynesChildTest {
     }
 
     @Test
-    void a_disagreement_goes_up_instead_of_being_voted_down() {
+    void a_disagreement_is_escalated_instead_of_being_outvoted() {
       String meeting =
           path.on("2026-03-17")
               .by("mk-together-team")

@@ -1,8 +1,8 @@
 package org.candour.config.paths;
 
-import static org.candour.config.paths.Path.choice;
-import static org.candour.config.paths.Path.day;
-import static org.candour.config.paths.Path.text;
+import static org.candour.config.paths.CaseDriver.choice;
+import static org.candour.config.paths.CaseDriver.day;
+import static org.candour.config.paths.CaseDriver.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,8 +10,8 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
 import org.candour.criteria.Value;
-import org.candour.engine.progress.StepStanding.State;
-import org.candour.journal.Happening.Extended;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.journal.JournalEvent.Extended;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 class StockportTest {
   private static final String PANEL = "learning-and-improvement-panel";
 
-  private Path path;
+  private CaseDriver path;
 
   private void refers(boolean likely) {
     path =
-        Path.of("stockport")
+        CaseDriver.of("stockport")
             .post("head-of-safeguarding", "service-director", "board-chair", "board-administrator")
             .worksFor("teacher", "education-service")
             .seat("unit", "safeguarding-children-unit", PANEL, "safeguarding-unit")
@@ -71,15 +71,15 @@ class StockportTest {
     }
 
     @Test
-    void nothing_has_a_date_until_somebody_sets_one() {
+    void nothing_has_a_date_until_one_is_set() {
       assertTrue(path.review().due().stream().allMatch(d -> d.dueBefore().isEmpty()));
     }
 
     @Test
-    void the_head_of_safeguarding_sets_the_panel_date_and_nobody_else_does() {
+    void only_the_head_of_safeguarding_sets_the_panel_date() {
       Extended date =
           new Extended(
-              Path.REVIEW,
+              CaseDriver.REVIEW,
               "panel-decision",
               "ST-D-01",
               LocalDate.parse("2026-03-10"),
@@ -100,7 +100,7 @@ class StockportTest {
       String meeting =
           path.on("2026-03-10").meeting(PANEL, "panel-decision", "service-director", "officer");
       assertTrue(
-          path.meetingStands(PANEL, meeting)
+          path.meetingStatus(PANEL, meeting)
               .items()
               .get(0)
               .quorum()
@@ -173,7 +173,7 @@ class StockportTest {
     }
 
     @Test
-    void chronologies_fall_away_with_the_learning_review_they_belong_to() {
+    void chronologies_no_longer_apply_when_their_learning_review_does_not() {
       assertEquals(State.WAITS, path.step("chronologies").state());
       String meeting =
           path.on("2026-03-10").meeting(PANEL, "panel-decision", "head-of-safeguarding", "officer");

@@ -8,10 +8,10 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
-import org.candour.config.ReadFramework;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.Defect;
+import org.candour.config.defect.FrameworkError;
 import org.candour.config.example.Example;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
@@ -21,30 +21,30 @@ import org.junit.jupiter.api.TestFactory;
 /** The framework and its examples are in {@code pathways.yaml}. */
 @DisplayName("The pathways of a fictional partnership")
 class PathwaysTest {
-  private static final ReadFramework READING = new FrameworkReader().read(text());
+  private static final FrameworkReadResult READING = new FrameworkReader().read(text());
 
   @Test
-  void read_without_a_defect() {
-    assertEquals(List.of(), READING.defects().stream().map(Defect::words).toList());
+  void read_without_an_error() {
+    assertEquals(List.of(), READING.defects().stream().map(FrameworkError::describe).toList());
   }
 
   @Test
   void read_without_a_warning() {
-    assertEquals(List.of(), READING.warnings().stream().map(Defect::words).toList());
+    assertEquals(List.of(), READING.warnings().stream().map(FrameworkError::describe).toList());
   }
 
   @TestFactory
   Stream<DynamicTest> go_as_its_partnership_expects() {
     return READING.examples().all().stream()
-        .map(e -> DynamicTest.dynamicTest(e.name() + " (" + e.id() + ")", () -> holds(e)));
+        .map(e -> DynamicTest.dynamicTest(e.name() + " (" + e.id() + ")", () -> assertPasses(e)));
   }
 
-  private static void holds(Example example) {
+  private static void assertPasses(Example example) {
     assertEquals(
         List.of(),
         READING
             .examples()
-            .by(READING.framework().orElseThrow(), BankHolidays.of("england-and-wales"))
+            .runner(READING.framework().orElseThrow(), BankHolidays.of("england-and-wales"))
             .result(example)
             .differences());
   }

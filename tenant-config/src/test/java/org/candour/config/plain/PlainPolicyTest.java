@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.config.Catalogue;
+import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReader;
 import org.candour.framework.Framework;
 import org.candour.rule.Rule;
@@ -28,16 +28,16 @@ class PlainPolicyTest {
   static Stream<Framework> frameworks() throws IOException {
     try (var in = PlainPolicyTest.class.getResourceAsStream("/every-key.yaml")) {
       Framework every = new FrameworkReader().read(in.readAllBytes()).framework().orElseThrow();
-      return Stream.concat(Catalogue.all().values().stream(), Stream.of(every));
+      return Stream.concat(BundledFrameworks.all().values().stream(), Stream.of(every));
     }
   }
 
   private static PlainPolicy of(String partnership) {
-    return PlainPolicy.of(Catalogue.framework(new PartnershipId(partnership)));
+    return PlainPolicy.of(BundledFrameworks.framework(new PartnershipId(partnership)));
   }
 
   /** Returns every statement of a chapter with its topic, one per line. */
-  private static List<String> said(String partnership, String chapter) {
+  private static List<String> statements(String partnership, String chapter) {
     return chapters(of(partnership).chapters().stream())
         .filter(c -> c.id().equals(chapter))
         .flatMap(c -> c.clauses().stream())
@@ -45,7 +45,7 @@ class PlainPolicyTest {
         .toList();
   }
 
-  private static Stream<String> lines(Clause clause) {
+  private static Stream<String> lines(PolicyClause clause) {
     return clause.statements().stream()
         .map(
             s ->
@@ -58,14 +58,14 @@ class PlainPolicyTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
-  void says_of_no_post_twice_which_agency_it_is_of(Framework framework) {
+  void never_names_the_agency_of_a_post_twice(Framework framework) {
     Set<String> twice =
         framework.bodies().values().stream()
             .flatMap(c -> c.body().seats().stream())
             .flatMap(
                 s ->
                     s.posts().stream()
-                        .flatMap(p -> s.agency().stream().map(a -> both(framework, p, a))))
+                        .flatMap(post -> s.agency().stream().map(a -> both(framework, post, a))))
             .collect(Collectors.toSet());
     String all =
         chapters(PlainPolicy.of(framework).chapters().stream())
@@ -77,11 +77,13 @@ class PlainPolicyTest {
 
   private static String both(Framework framework, String post, String agency) {
     String name = framework.register().postName(post);
-    String its = framework.register().agencyName(agency);
-    return org.candour.body.Register.says(name, its) ? name + " (" + its + ")" : "";
+    String agencyName = framework.register().agencyName(agency);
+    return org.candour.body.Register.mentionsAgency(name, agencyName)
+        ? name + " (" + agencyName + ")"
+        : "";
   }
 
-  private static Stream<Chapter> chapters(Stream<Chapter> chapters) {
+  private static Stream<PolicyChapter> chapters(Stream<PolicyChapter> chapters) {
     return chapters.flatMap(c -> Stream.concat(Stream.of(c), chapters(c.chapters().stream())));
   }
 
@@ -92,7 +94,7 @@ class PlainPolicyTest {
     void names_every_rule_that_it_states(Framework framework) throws IOException {
       PlainPolicy policy = PlainPolicy.of(framework);
       Path page = Path.of("target", "policy-" + framework.partnership().value() + ".md");
-      Files.writeString(page, Markdown.of(policy));
+      Files.writeString(page, PolicyMarkdownRenderer.of(policy));
       assertEquals(
           new TreeSet<>(framework.rules().keySet()),
           policy.rules().stream()
@@ -120,7 +122,7 @@ class PlainPolicyTest {
       PlainPolicy.of(framework)
           .clauses()
           .flatMap(clause -> clause.statements().stream())
-          .flatMap(Statement::lines)
+          .flatMap(PolicyStatement::lines)
           .forEach(
               line -> {
                 assertFalse(line.isBlank());
@@ -133,7 +135,7 @@ class PlainPolicyTest {
     @MethodSource("org.candour.config.plain.PlainPolicyTest#frameworks")
     void gives_every_chapter_an_id_of_its_own(Framework framework) {
       List<String> ids =
-          chapters(PlainPolicy.of(framework).chapters().stream()).map(Chapter::id).toList();
+          chapters(PlainPolicy.of(framework).chapters().stream()).map(PolicyChapter::id).toList();
       assertEquals(ids.size(), Set.copyOf(ids).size(), ids.toString());
     }
 
@@ -144,10 +146,10 @@ class PlainPolicyTest {
           PlainPolicy.of(framework)
               .clauses()
               .flatMap(clause -> clause.statements().stream())
-              .flatMap(Statement::lines)
+              .flatMap(PolicyStatement::lines)
               .collect(Collectors.joining("\n"));
       framework.bodies().values().stream()
-          .flatMap(its -> its.body().seats().stream())
+          .flatMap(constitution -> constitution.body().seats().stream())
           .forEach(seat -> assertTrue(page.contains(seat.name()), seat.name()));
       framework.reviews().values().stream()
           .flatMap(type -> type.steps().stream())
@@ -156,8 +158,8 @@ class PlainPolicyTest {
     }
   }
 
-  private static void assertSaid(String partnership, String chapter, String line) {
-    List<String> all = said(partnership, chapter);
+  private static void assertStates(String partnership, String chapter, String line) {
+    List<String> all = statements(partnership, chapter);
     assertTrue(all.contains(line), () -> line + "\n\n" + String.join("\n", all));
   }
 
@@ -165,7 +167,7 @@ class PlainPolicyTest {
   class Reads_as_policy {
     @Test
     void of_who_sits_and_who_has_no_vote() {
-      assertSaid(
+      assertStates(
           "kent",
           "body-rapid-review-group",
           "KE-A-01. Who sits. It has 4 seats. Unless more is said, a seat has one place, takes no"
@@ -181,8 +183,8 @@ class PlainPolicyTest {
     }
 
     @Test
-    void of_a_chair_that_turns_on_the_case() {
-      assertSaid(
+    void of_a_chair_that_depends_on_the_case() {
+      assertStates(
           "stockport",
           "body-learning-and-improvement-panel",
           "ST-B-01. Who chairs. Who chairs depends on the case. The first of these that is so"
@@ -192,25 +194,25 @@ class PlainPolicyTest {
     }
 
     @Test
-    void of_silence_which_is_said_and_not_filled() {
-      assertSaid(
+    void of_an_unset_matter_which_is_stated_and_not_defaulted() {
+      assertStates(
           "stockport",
           "body-learning-and-improvement-panel",
           "ST-A-01. Quorum. Quorum is not set by this framework.");
-      assertSaid(
+      assertStates(
           "stockport",
           "review-case-referral-panel-decision",
           "ST-I-01. If they disagree. Where a disagreement goes is not set by this framework.");
     }
 
     @Test
-    void of_a_limit_that_nobody_may_extend() {
-      assertSaid(
+    void of_a_limit_that_cannot_be_extended() {
+      assertStates(
           "mk-together",
           "review-child-rapid-review-recommendation",
           "MK-H-06. By when. It is due no later than 15 working days after the referral was"
               + " received (counting days on which the office is closed).");
-      assertSaid(
+      assertStates(
           "mk-together",
           "review-child-rapid-review-recommendation",
           "MK-H-06. By when. Nobody may extend it.");
@@ -218,7 +220,7 @@ class PlainPolicyTest {
 
     @Test
     void of_a_limit_that_the_decider_may_extend() {
-      assertSaid(
+      assertStates(
           "mk-together",
           "review-adult-rapid-review-recommendation",
           "MK-H-09. By when. The Local Case Review Panel may extend it, with a new day and a"
@@ -227,7 +229,7 @@ class PlainPolicyTest {
 
     @Test
     void of_a_day_that_counts_the_day_of_receipt() {
-      assertSaid(
+      assertStates(
           "kent",
           "review-rapid-review-agency-summaries",
           "KE-H-03. By when. It is due no later than working day 10, with this as day 1: the"
@@ -236,7 +238,7 @@ class PlainPolicyTest {
 
     @Test
     void of_options_that_some_cases_do_not_have() {
-      assertSaid(
+      assertStates(
           "mk-together",
           "review-adult-rapid-review-recommendation",
           "MK-E-06. What can come of it. This may be chosen: “No further action” (counts as: no"
@@ -247,13 +249,13 @@ class PlainPolicyTest {
 
     @Test
     void of_what_a_scrutineer_answers_and_what_silence_means() {
-      assertSaid(
+      assertStates(
           "mk-together",
           "review-child-rapid-review-scrutineer",
           "MK-I-07. What can come of it. The answer is one of these: / “Agrees”: the decision"
               + " stands and the review goes on / “Challenges”: it goes back, and whoever decided"
               + " must decide again");
-      assertSaid(
+      assertStates(
           "mk-together",
           "review-child-rapid-review-scrutineer",
           "MK-I-07. No answer. The answer is waited for, however long.");
@@ -261,7 +263,7 @@ class PlainPolicyTest {
 
     @Test
     void of_an_answer_that_comes_after_its_decision() {
-      assertSaid(
+      assertStates(
           "mk-together",
           "review-child-rapid-review-scrutineer",
           "MK-I-07. Comes after. It can begin once that decision has been made. It falls away with"
@@ -269,8 +271,8 @@ class PlainPolicyTest {
     }
 
     @Test
-    void of_a_test_with_ages_and_nested_limbs() {
-      assertSaid(
+    void of_a_test_with_ages_and_nested_sub_conditions() {
+      assertStates(
           "mk-together",
           "review-child-rapid-review-tests",
           "MK-E-04. Death of a looked-after child or a young care leaver. Regard is to be had to"
@@ -281,8 +283,8 @@ class PlainPolicyTest {
     }
 
     @Test
-    void of_rules_that_stand_beside_another() {
-      Chapter summaries =
+    void of_additional_rules() {
+      PolicyChapter summaries =
           chapters(of("kent").chapters().stream())
               .filter(c -> c.id().equals("review-rapid-review-agency-summaries"))
               .findFirst()
@@ -294,22 +296,22 @@ class PlainPolicyTest {
   }
 
   @Test
-  void lists_the_readings_that_the_partnership_has_to_confirm() {
-    List<String> readings = of("kent").readings().stream().map(r -> r.id().value()).toList();
+  void lists_the_interpretations_that_the_partnership_has_to_confirm() {
+    List<String> readings = of("kent").rulesToConfirm().stream().map(r -> r.id().value()).toList();
     assertTrue(readings.containsAll(List.of("KE-A-01", "KE-B-01", "KE-H-01")), readings.toString());
     assertFalse(readings.contains("KE-A-02"));
   }
 
   @Test
-  void as_markdown_marks_up_nothing_that_a_framework_says() {
-    assertTrue(Markdown.of(of("kent")).startsWith("# The policy of Kent"));
+  void as_markdown_escapes_all_framework_text() {
+    assertTrue(PolicyMarkdownRenderer.of(of("kent")).startsWith("# The policy of Kent"));
     String stray =
-        Markdown.of(
+        PolicyMarkdownRenderer.of(
             new PlainPolicy(
                 "A *b* [c](d) <e>",
                 1,
                 List.of(),
-                List.of(Chapter.of("x", "f # g | h", "", List.of()))));
+                List.of(PolicyChapter.of("x", "f # g | h", "", List.of()))));
     assertEquals(
         """
         # The policy of A \\*b\\* \\[c\\](d) \\<e\\> in plain words

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.candour.config.Catalogue;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
-import org.candour.config.ReadFramework;
-import org.candour.config.defect.Defect;
-import org.candour.config.example.Result;
-import org.candour.config.proof.Proof.Carried;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.example.ExampleResult;
+import org.candour.config.proof.RuleCoverage.Coverage;
 import org.candour.framework.Framework;
 import org.candour.pathway.ReviewType;
 import org.candour.rule.Enforcement;
@@ -30,31 +30,33 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 @DisplayName("A fictional framework whose rules differ in kind from all the others")
 class InventedFrameworkTest {
-  private static final PartnershipId ID = Catalogue.example();
+  private static final PartnershipId ID = BundledFrameworks.example();
   private static final boolean WHOLE = "whole".equals(System.getProperty("candour.proof"));
   private static final int SAMPLE = 16;
   private static final int FLOOR = 85;
 
   @Test
-  void loads_as_data_alone_with_nothing_to_look_at() {
-    ReadFramework reading = new FrameworkReader().read(Catalogue.text(ID));
-    assertEquals(List.of(), words(reading.defects()));
-    assertEquals(List.of(), words(reading.warnings()));
+  void loads_as_data_alone_with_no_warnings() {
+    FrameworkReadResult reading = new FrameworkReader().read(BundledFrameworks.text(ID));
+    assertEquals(List.of(), describe(reading.defects()));
+    assertEquals(List.of(), describe(reading.warnings()));
   }
 
   @Test
-  void is_no_partnership_that_can_be_opened() {
-    assertFalse(Catalogue.partnerships().contains(ID));
+  void cannot_be_opened_as_a_partnership() {
+    assertFalse(BundledFrameworks.partnerships().contains(ID));
   }
 
   @Test
-  void keeps_what_its_examples_expect() {
-    assertEquals(List.of(), Proofs.of(ID).failing().stream().map(Result::words).toList());
+  void passes_its_examples() {
+    assertEquals(
+        List.of(),
+        RuleCoverageCache.of(ID).failing().stream().map(ExampleResult::summary).toList());
   }
 
   @Test
-  void proves_every_rule_that_refuses_or_warns() {
-    Framework framework = Catalogue.framework(ID);
+  void covers_every_rule_that_refuses_or_warns() {
+    Framework framework = BundledFrameworks.framework(ID);
     // without its rule there is no review left to run
     Set<Rule> ofReviews =
         framework.reviews().values().stream().map(ReviewType::rule).collect(Collectors.toSet());
@@ -65,11 +67,11 @@ class InventedFrameworkTest {
             .filter(id -> !id.startsWith("FM-N-")) // no example covers the years after a case
             .collect(Collectors.toCollection(TreeSet::new));
     Set<String> not = new TreeSet<>();
-    Proofs.of(ID)
-        .carried(rules)
+    RuleCoverageCache.of(ID)
+        .coverage(rules)
         .forEach(
             (rule, how) -> {
-              if (how != Carried.YES) {
+              if (how != Coverage.YES) {
                 not.add(rule + " " + how);
               }
             });
@@ -77,14 +79,15 @@ class InventedFrameworkTest {
   }
 
   @Test
-  void is_noticed_when_it_is_bent() {
-    Proof.Bent bent = Proofs.of(ID).bent(WHOLE ? Integer.MAX_VALUE : SAMPLE, 20260105L);
+  void has_examples_that_detect_mutations() {
+    RuleCoverage.MutationReport bent =
+        RuleCoverageCache.of(ID).runMutations(WHOLE ? Integer.MAX_VALUE : SAMPLE, 20260105L);
     assertTrue(
-        bent.noticed() >= FLOOR,
-        () -> bent.noticed() + " % of " + bent.tried() + " noticed: " + bent.unnoticed());
+        bent.detectedPercent() >= FLOOR,
+        () -> bent.detectedPercent() + " % of " + bent.tried() + " noticed: " + bent.unnoticed());
   }
 
-  private static List<String> words(List<Defect> defects) {
-    return defects.stream().map(Defect::words).toList();
+  private static List<String> describe(List<FrameworkError> defects) {
+    return defects.stream().map(FrameworkError::describe).toList();
   }
 }

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.casework.request.BundledUpdate;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.request.PolicyTextService;
 import org.candour.casework.store.policy.PolicyText;
-import org.candour.config.Catalogue;
-import org.candour.config.edit.Edit;
-import org.candour.config.edit.Edits;
-import org.candour.config.edit.Layout;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.edit.YamlLayout;
 import org.candour.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,24 +24,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("An update of a bundled framework")
 class BundledUpdatesTest {
   private static final PartnershipId DUDLEY = new PartnershipId("dudley");
-  private static final PolicyTexts TEXTS = new PublishedPolicies();
+  private static final PolicyTextService TEXTS = new YamlPolicyTexts();
 
   static Stream<Arguments> earlierVersions() {
-    return Catalogue.partnerships().stream()
-        .flatMap(p -> IntStream.range(1, Catalogue.newest(p)).mapToObj(v -> Arguments.of(p, v)));
+    return BundledFrameworks.partnerships().stream()
+        .flatMap(
+            partnership ->
+                IntStream.range(1, BundledFrameworks.newestVersion(partnership))
+                    .mapToObj(v -> Arguments.of(partnership, v)));
   }
 
   @ParameterizedTest
   @MethodSource("earlierVersions")
   void adds_every_bundled_change_to_those_of_the_partnership(PartnershipId partnership, int since) {
-    Edit rename = new Edit.Put("name", "Our Own Partnership");
+    YamlEdit rename = new YamlEdit.Put("name", "Our Own Partnership");
     PolicyText own = bundled(partnership, since, rename);
 
     BundledUpdate update = BundledUpdates.apply(partnership, since, own);
 
     assertThat(update.conflicts()).isEmpty();
-    assertThat(update.notes()).hasSize(Catalogue.newest(partnership) - since);
-    assertThat(Edits.between(layout(rename.on(update.bundled())), layout(update.merged().text())))
+    assertThat(update.notes()).hasSize(BundledFrameworks.newestVersion(partnership) - since);
+    assertThat(
+            YamlEdits.between(
+                layout(rename.applyTo(update.bundled())), layout(update.merged().text())))
         .isEmpty();
     assertThat(TEXTS.defects(partnership, update.merged().text())).isEmpty();
   }
@@ -49,20 +54,21 @@ class BundledUpdatesTest {
   @Test
   void keeps_and_reports_the_partnerships_value_where_both_changed_it() {
     String path = "reviews.child-rapid-review.steps.fuller-information.level";
-    PolicyText own = bundled(DUDLEY, 1, new Edit.Put(path, "warn"));
+    PolicyText own = bundled(DUDLEY, 1, new YamlEdit.Put(path, "warn"));
 
     BundledUpdate update = BundledUpdates.apply(DUDLEY, 1, own);
 
     assertThat(layout(update.merged().text()).value(path)).contains("warn");
     assertThat(update.conflicts())
-        .containsExactly(new PolicyTexts.Clash(path, "warn", "refuse unless a reason is given"));
+        .containsExactly(
+            new PolicyTextService.MergeConflict(path, "warn", "refuse unless a reason is given"));
   }
 
   @Test
   void starts_from_the_bundled_version_that_the_history_leads_back_to() {
     String first = bundled(DUDLEY, 1).text();
-    String redated = bundled(DUDLEY, 3, new Edit.Put("in force from", "2026-12-27")).text();
-    String edited = bundled(DUDLEY, 3, new Edit.Put("name", "Ours")).text();
+    String redated = bundled(DUDLEY, 3, new YamlEdit.Put("in force from", "2026-12-27")).text();
+    String edited = bundled(DUDLEY, 3, new YamlEdit.Put("name", "Ours")).text();
 
     assertThat(outdated(first)).contains(1);
     assertThat(outdated(redated, first)).contains(3);
@@ -74,7 +80,7 @@ class BundledUpdatesTest {
   void is_not_offered_again_once_taken_even_through_a_later_merge() {
     PolicyText own = bundled(DUDLEY, 3);
     String updated = BundledUpdates.apply(DUDLEY, 3, own).merged().text();
-    String meanwhile = new Edit.Put("name", "Ours").on(own.text());
+    String meanwhile = new YamlEdit.Put("name", "Ours").applyTo(own.text());
     String both = TEXTS.merge(own.text(), meanwhile, updated).text();
     String undone = TEXTS.merge(updated, both, own.text()).text();
 
@@ -87,13 +93,14 @@ class BundledUpdatesTest {
     return BundledUpdates.outdatedVersion(DUDLEY, List.of(latestFirst));
   }
 
-  private static PolicyText bundled(PartnershipId partnership, int version, Edit... edits) {
-    String text = new String(Catalogue.text(partnership, version), StandardCharsets.UTF_8);
+  private static PolicyText bundled(PartnershipId partnership, int version, YamlEdit... edits) {
+    String text = new String(BundledFrameworks.text(partnership, version), StandardCharsets.UTF_8);
     return new PolicyText(
-        Edits.on(text, List.of(edits)), Catalogue.examplesText(partnership, version));
+        YamlEdits.apply(text, List.of(edits)),
+        BundledFrameworks.examplesText(partnership, version));
   }
 
-  private static Layout layout(String text) {
-    return Layout.of(text).orElseThrow();
+  private static YamlLayout layout(String text) {
+    return YamlLayout.of(text).orElseThrow();
   }
 }

@@ -19,16 +19,16 @@ import java.util.List;
 import org.candour.casework.Casework;
 import org.candour.casework.access.AccessView;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.request.Caller;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +44,8 @@ public class AccessController {
       "{what: give|refuse|end|conflict|conflict-ended|contact|answers|no-longer}";
 
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -56,19 +56,19 @@ public class AccessController {
   @GET
   public Response show(
       @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    return show(200, caller, Submitted.nothing(), List.of(), Done.words(done));
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, caller, FormData.empty(), List.of(), FlashMessage.textFor(done));
   }
 
   /** Redirects a GET on a form's action URL to the page, provided that the caller may see it. */
   @GET
   @Path(FORMS)
-  public Response form(@Context UriInfo asked, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+  public Response form(@Context UriInfo uriInfo, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
     AccessView view = view(caller);
     return Response.seeOther(
-            UriBuilder.fromPath(CaseHead.address(caller, view.reference()) + "/access")
-                .replaceQuery(asked.getRequestUri().getRawQuery())
+            UriBuilder.fromPath(CaseHeader.url(caller, view.reference()) + "/access")
+                .replaceQuery(uriInfo.getRequestUri().getRawQuery())
                 .build())
         .build();
   }
@@ -76,43 +76,44 @@ public class AccessController {
   /** Handles one submitted form, such as a response to a request or a conflict of interest. */
   @POST
   @Path(FORMS)
-  public Response say(
+  public Response submit(
       @PathParam("what") String what,
       MultivaluedMap<String, String> sent,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(sent);
-    AccessForm form = new AccessForm(what, said);
-    List<FieldError> wrong = form.wrong();
-    if (!wrong.isEmpty()) {
-      return show(422, caller, said, wrong, "");
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    AccessForm form = new AccessForm(what, formData);
+    List<FieldError> errors = form.errors();
+    if (!errors.isEmpty()) {
+      return show(422, caller, formData, errors, "");
     }
-    Terms terms = TermsFields.terms(said);
+    CommandOptions terms = CommandOptionFields.options(formData);
     boolean together = view(caller).together().isPresent() && form.isAnswer();
     Command.OnAccess command =
-        together ? Command.AgreeOnAccess.forTheirPart(form.command()) : form.command();
+        together ? Command.AgreeOnAccess.asMemberAgreement(form.command()) : form.command();
     return OutcomePage.of(
-        casework.access().on(caller.who(), reference, command, terms),
+        casework.access().execute(caller.who(), reference, command, terms),
         done ->
             done.open()
-                ? Pages.goTo(
-                    CaseHead.address(caller, reference) + "/access",
-                    together ? Done.AGREED : Done.ACCESS)
-                : Pages.goTo(AskController.list(caller), Done.CONFLICT),
+                ? PageResponses.redirectTo(
+                    CaseHeader.url(caller, reference) + "/access",
+                    together ? FlashMessage.AGREED : FlashMessage.ACCESS)
+                : PageResponses.redirectTo(
+                    AccessRequestController.caseListUrl(caller), FlashMessage.CONFLICT),
         (status, reasons) ->
-            show(status, caller, said, reasons.stream().map(form::wrong).toList(), ""));
+            show(status, caller, formData, reasons.stream().map(form::errors).toList(), ""));
   }
 
   private Response show(
-      int status, Caller caller, Submitted said, List<FieldError> wrong, String banner) {
+      int status, Caller caller, FormData formData, List<FieldError> errors, String banner) {
     AccessView view = view(caller);
     return pages.show(
         status,
         "access/access.vm",
-        CaseHead.below(caller, view.reference(), view.title(), "Who may open this case")
-            .saying(banner)
-            .failing(!wrong.isEmpty()),
-        AccessPage.of(view, CaseHead.address(caller, view.reference()), said, wrong));
+        CaseHeader.subpage(caller, view.reference(), view.title(), "Who may open this case")
+            .withBanner(banner)
+            .failing(!errors.isEmpty()),
+        AccessPage.of(view, CaseHeader.url(caller, view.reference()), formData, errors));
   }
 
   private AccessView view(Caller caller) {

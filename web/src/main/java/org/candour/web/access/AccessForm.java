@@ -7,17 +7,17 @@ import java.util.Optional;
 import org.candour.casework.command.Command;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
-import org.candour.time.When;
-import org.candour.web.form.Dated;
+import org.candour.time.EventTime;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.DateInput;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
+import org.candour.web.form.FormData;
 
 /**
  * A submitted change to who has access to a case. The fields of an access request include the
  * person's id, because the page can list several requests.
  */
-record AccessForm(String what, Submitted said) {
+record AccessForm(String action, FormData said) {
   static final String UNTIL = "until-";
   static final String REASON = "reason";
 
@@ -33,53 +33,56 @@ record AccessForm(String what, Submitted said) {
     return said.person("person");
   }
 
-  private String until() {
+  private String untilField() {
     return UNTIL + said.text("person");
   }
 
   /** Returns the name of the field that selects a person. Each agency has its own fields. */
-  private String chosen() {
-    return ofAgency() ? what + "-" + said.text("agency") : "person";
+  private String personField() {
+    return isAgencyAction() ? action + "-" + said.text("agency") : "person";
   }
 
-  List<FieldError> wrong() {
-    List<FieldError> wrong = new ArrayList<>(TermsFields.overlong(REASON, said));
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(REASON, said));
     if (person().isEmpty()) {
-      wrong.add(FieldError.input(chosen(), "Choose a person"));
+      wrong.add(FieldError.input(personField(), "Choose a person"));
     }
-    if (what.equals("give")) {
-      Dated last = Dated.read(until(), said);
-      last.wrong().ifPresent(w -> wrong.add(FieldError.input(until(), "The last day " + w)));
+    if (action.equals("give")) {
+      DateInput last = DateInput.read(untilField(), said);
+      last.wrong().ifPresent(w -> wrong.add(FieldError.input(untilField(), "The last day " + w)));
       if (last.when().isEmpty() && last.wrong().isEmpty()) {
-        wrong.add(FieldError.input(until(), "Enter the last day on which they may open the case"));
+        wrong.add(
+            FieldError.input(untilField(), "Enter the last day on which they may open the case"));
       }
     }
     return wrong;
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError wrong(Reason reason) {
-    boolean day = what.equals("give") && reason.field().filter("until"::equals).isPresent();
+  FieldError errors(Reason reason) {
+    boolean day = action.equals("give") && reason.field().filter("until"::equals).isPresent();
     return FieldError.of(
         reason,
-        day ? until() : what.startsWith("conflict") ? "person" : ofAgency() ? chosen() : "");
+        day
+            ? untilField()
+            : action.startsWith("conflict") ? "person" : isAgencyAction() ? personField() : "");
   }
 
-  private boolean ofAgency() {
-    return what.equals(CONTACT) || what.equals(ANSWERS);
+  private boolean isAgencyAction() {
+    return action.equals(CONTACT) || action.equals(ANSWERS);
   }
 
   /** Whether the form answers an access request or revokes granted access. */
   boolean isAnswer() {
-    return what.equals("give") || what.equals("refuse") || what.equals("end");
+    return action.equals("give") || action.equals("refuse") || action.equals("end");
   }
 
-  /** Builds the command. Call only after {@link #wrong()} has returned no errors. */
+  /** Builds the command. Call only after {@link #errors()} has returned no errors. */
   Command.OnAccess command() {
     PersonId person = person().orElseThrow();
     String reason = said.text(REASON);
-    return switch (what) {
-      case "give" -> new Command.GiveAccess(person, last());
+    return switch (action) {
+      case "give" -> new Command.GiveAccess(person, lastDay());
       case "refuse" -> new Command.RefuseAccess(person, reason);
       case "end" -> new Command.EndAccess(person, reason);
       case CONTACT -> new Command.TakePart(person, said.text("agency"), true);
@@ -90,7 +93,7 @@ record AccessForm(String what, Submitted said) {
     };
   }
 
-  private LocalDate last() {
-    return Dated.read(until(), said).when().map(When::day).orElseThrow();
+  private LocalDate lastDay() {
+    return DateInput.read(untilField(), said).when().map(EventTime::day).orElseThrow();
   }
 }

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.candour.casework.access.AccessView;
-import org.candour.engine.access.AccessGrounds;
+import org.candour.engine.access.AccessDecision;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Parts;
-import org.candour.web.form.Submitted;
 
 /**
  * View model of the page that shows who has access to a case.
@@ -54,30 +54,37 @@ public record AccessPage(
   /** An option in the person selector. */
   public record Person(String value, String label, boolean picked) {}
 
-  static AccessPage of(AccessView view, String address, Submitted said, List<FieldError> wrong) {
+  static AccessPage of(AccessView view, String address, FormData formData, List<FieldError> wrong) {
     return new AccessPage(
         view.title().contains(view.reference())
             ? view.title()
             : view.title() + ", " + view.reference(),
         address + "/access",
         address,
-        view.agencies().stream().map(a -> AgencyCard.of(a, said, wrong)).toList(),
+        view.agencies().stream().map(a -> AgencyCard.of(a, formData, wrong)).toList(),
         view.readers().stream().map(AccessPage::reader).toList(),
-        view.waiting().stream().map(w -> request(w, said, wrong)).toList(),
+        view.waiting().stream().map(w -> request(w, formData, wrong)).toList(),
         view.excluded().stream()
             .map(e -> new Excluded(e.person(), e.name(), e.since().words()))
             .toList(),
         view.people().entrySet().stream()
-            .filter(p -> view.excluded().stream().noneMatch(e -> e.person().equals(p.getKey())))
+            .filter(
+                candidate ->
+                    view.excluded().stream().noneMatch(e -> e.person().equals(candidate.getKey())))
             .sorted(Map.Entry.comparingByValue())
-            .map(p -> new Person(p.getKey(), p.getValue(), said.is("person", p.getKey())))
+            .map(
+                candidate ->
+                    new Person(
+                        candidate.getKey(),
+                        candidate.getValue(),
+                        formData.is("person", candidate.getKey())))
             .toList(),
         view.answers(),
         view.together().orElse(""),
         view.declares(),
-        view.keeps(),
-        said.text(AccessForm.REASON),
-        FieldError.with("person", wrong),
+        view.managesAccess(),
+        formData.text(AccessForm.REASON),
+        FieldError.messageFor("person", wrong),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
   }
@@ -87,20 +94,21 @@ public record AccessPage(
         reader.person(),
         reader.name(),
         reader.capacity(),
-        reader.grounds().stream().map(AccessGrounds.Ground::says).toList(),
+        reader.grounds().stream().map(AccessDecision.AccessReason::says).toList(),
         reader.onRequest().isPresent());
   }
 
-  private static Request request(AccessView.Waiting it, Submitted said, List<FieldError> wrong) {
-    String until = AccessForm.UNTIL + it.person();
+  private static Request request(
+      AccessView.Waiting waiting, FormData formData, List<FieldError> wrong) {
+    String until = AccessForm.UNTIL + waiting.person();
     return new Request(
-        it.person(),
-        it.name(),
-        it.capacity(),
-        it.reason().orElse("The reason was erased."),
-        it.asked().words(),
+        waiting.person(),
+        waiting.name(),
+        waiting.capacity(),
+        waiting.reason().orElse("The reason was erased."),
+        waiting.asked().words(),
         until,
-        Parts.of(until, said),
-        FieldError.with(until, wrong));
+        Parts.of(until, formData),
+        FieldError.messageFor(until, wrong));
   }
 }

@@ -3,12 +3,12 @@ package org.candour.web.access;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.access.AccessView.AgencyAnswers;
-import org.candour.casework.access.AccessView.Answering;
+import org.candour.casework.access.AccessView.AgencyRepresentatives;
+import org.candour.casework.access.AccessView.Representative;
 import org.candour.rule.Sentence;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.form.Submitted;
 
 /**
  * The people who represent one agency in a case.
@@ -33,77 +33,95 @@ public record AgencyCard(
   public record Choice(
       String what, String id, String label, String button, List<Pick> people, String error) {}
 
-  static AgencyCard of(AgencyAnswers its, Submitted said, List<FieldError> wrong) {
+  static AgencyCard of(
+      AgencyRepresentatives agencyRepresentatives, FormData formData, List<FieldError> wrong) {
     return new AgencyCard(
-        its.agency(),
-        its.name(),
-        its.named().stream()
+        agencyRepresentatives.agency(),
+        agencyRepresentatives.name(),
+        agencyRepresentatives.named().stream()
             .map(
-                p ->
+                representative ->
                     new Person(
-                        p.person(),
-                        p.name(),
-                        p.capacity(),
-                        p.contact(),
-                        p.left(),
-                        its.sets() || !p.contact(),
-                        reach(p)))
+                        representative.person(),
+                        representative.name(),
+                        representative.capacity(),
+                        representative.contact(),
+                        representative.left(),
+                        agencyRepresentatives.sets() || !representative.contact(),
+                        contactDetails(representative)))
             .toList(),
-        its.hasContact() ? "" : standIns(its),
+        agencyRepresentatives.hasContact() ? "" : standIns(agencyRepresentatives),
         Stream.of(
                 choice(
-                    AccessForm.CONTACT, its, its.sets() ? candidates(its) : List.of(), said, wrong),
-                choice(AccessForm.ANSWERS, its, its.others(), said, wrong))
+                    AccessForm.CONTACT,
+                    agencyRepresentatives,
+                    agencyRepresentatives.sets() ? candidates(agencyRepresentatives) : List.of(),
+                    formData,
+                    wrong),
+                choice(
+                    AccessForm.ANSWERS,
+                    agencyRepresentatives,
+                    agencyRepresentatives.others(),
+                    formData,
+                    wrong))
             .filter(choice -> !choice.people().isEmpty())
             .toList());
   }
 
   /** Returns the person's telephone number and who covers for them today. */
-  private static String reach(Answering one) {
+  private static String contactDetails(Representative representative) {
     return Stream.concat(
-            one.telephone().stream(), one.cover().map(its -> Sentence.start(its.words())).stream())
+            representative.telephone().stream(),
+            representative.cover().map(standsIn -> Sentence.capitalise(standsIn.label())).stream())
         .collect(Collectors.joining(". "));
   }
 
   /** Returns the candidates for contact, including existing representatives. */
-  private static List<Answering> candidates(AgencyAnswers its) {
+  private static List<Representative> candidates(AgencyRepresentatives agencyRepresentatives) {
     return Stream.concat(
-            its.named().stream().filter(p -> !p.contact() && !p.left()), its.others().stream())
+            agencyRepresentatives.named().stream()
+                .filter(representative -> !representative.contact() && !representative.left()),
+            agencyRepresentatives.others().stream())
         .toList();
   }
 
-  private static String standIns(AgencyAnswers its) {
-    return its.standIns().isEmpty()
+  private static String standIns(AgencyRepresentatives agencyRepresentatives) {
+    return agencyRepresentatives.standIns().isEmpty()
         ? "No contact is set, so nobody answers for it here yet."
         : "No contact is set. Until there is one, the case is open to "
-            + Sentence.and(its.standIns().stream().map(Answering::name).toList())
+            + Sentence.and(
+                agencyRepresentatives.standIns().stream().map(Representative::name).toList())
             + ".";
   }
 
-  private static String contactLabel(AgencyAnswers its) {
-    return "Who is to be its contact" + (its.hasContact() ? " instead?" : "?");
+  private static String contactLabel(AgencyRepresentatives agencyRepresentatives) {
+    return "Who is to be its contact" + (agencyRepresentatives.hasContact() ? " instead?" : "?");
   }
 
   private static Choice choice(
       String what,
-      AgencyAnswers its,
-      List<Answering> people,
-      Submitted said,
+      AgencyRepresentatives agencyRepresentatives,
+      List<Representative> people,
+      FormData formData,
       List<FieldError> wrong) {
-    String id = what + "-" + its.agency();
+    String id = what + "-" + agencyRepresentatives.agency();
     boolean contact = what.equals(AccessForm.CONTACT);
-    String proposed = contact ? its.proposed().orElse("") : "";
-    String chosen = said.is("agency", its.agency()) ? said.text("person") : proposed;
+    String proposed = contact ? agencyRepresentatives.proposed().orElse("") : "";
+    String chosen =
+        formData.is("agency", agencyRepresentatives.agency()) ? formData.text("person") : proposed;
     return new Choice(
         what,
         id,
-        contact ? contactLabel(its) : "Who else answers for it?",
+        contact ? contactLabel(agencyRepresentatives) : "Who else answers for it?",
         contact ? "Set the contact" : "Let them open the case",
         people.stream()
             .map(
-                p ->
-                    new Pick(p.person(), p.name() + ", " + p.capacity(), p.person().equals(chosen)))
+                representative ->
+                    new Pick(
+                        representative.person(),
+                        representative.name() + ", " + representative.capacity(),
+                        representative.person().equals(chosen)))
             .toList(),
-        FieldError.with(id, wrong));
+        FieldError.messageFor(id, wrong));
   }
 }

@@ -17,15 +17,15 @@ import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.request.Caller;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /** Lets users declare their own conflict of interest, which removes their access to the case. */
 @Path("p/{partnership}/cases/{reference}/conflict")
@@ -35,8 +35,8 @@ public class ConflictController {
   private static final String REASON = "reason";
 
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -46,43 +46,47 @@ public class ConflictController {
 
   @GET
   public Response form(@Context SecurityContext security) {
-    return show(200, open(security), Submitted.nothing(), List.of());
+    return show(200, open(security), FormData.empty(), List.of());
   }
 
   @POST
   public Response declare(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     CaseView view = open(security);
     Caller caller = view.caller();
-    Submitted said = new Submitted(sent);
-    List<FieldError> wrong = TermsFields.overlong(REASON, said);
+    FormData formData = new FormData(sent);
+    List<FieldError> wrong = CommandOptionFields.checkLength(REASON, formData);
     if (!wrong.isEmpty()) {
-      return show(422, view, said, wrong);
+      return show(422, view, formData, wrong);
     }
     Command.OnAccess command =
-        new Command.DeclareConflict(caller.who().person(), said.text(REASON));
+        new Command.DeclareConflict(caller.who().person(), formData.text(REASON));
     return OutcomePage.of(
-        casework.access().on(caller.who(), reference, command, TermsFields.terms(said)),
-        done -> Pages.goTo(AskController.list(caller), Done.CONFLICT),
+        casework
+            .access()
+            .execute(caller.who(), reference, command, CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                AccessRequestController.caseListUrl(caller), FlashMessage.CONFLICT),
         (status, reasons) ->
             show(
                 status,
                 open(security),
-                said,
+                formData,
                 reasons.stream().map(r -> FieldError.of(r, "")).toList()));
   }
 
-  private Response show(int status, CaseView view, Submitted said, List<FieldError> wrong) {
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
     Caller caller = view.caller();
-    String address = CaseHead.address(caller, view.reference());
+    String address = CaseHeader.url(caller, view.reference());
     return pages.show(
         status,
         "access/conflict.vm",
-        CaseHead.below(view, "Declare a conflict of interest").failing(!wrong.isEmpty()),
+        CaseHeader.subpage(view, "Declare a conflict of interest").failing(!wrong.isEmpty()),
         new ConflictPage(
-            CaseHead.name(view),
+            CaseHeader.name(view),
             address + "/conflict",
             address,
-            said.text(REASON),
+            formData.text(REASON),
             UUID.randomUUID().toString(),
             ErrorSummary.of(wrong)));
   }

@@ -15,26 +15,26 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.casework.Casework;
-import org.candour.casework.access.AccessView.AgencyAnswers;
+import org.candour.casework.access.AccessView.AgencyRepresentatives;
 import org.candour.casework.actions.ActionView;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.edge.AtMost;
+import org.candour.edge.MaxBodySize;
 import org.candour.rule.Reason;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Addresses;
-import org.candour.web.shared.Done;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 import org.jspecify.annotations.Nullable;
 
 /** The page of one action, where its owner reports progress and the business unit manages it. */
@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ActionController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -58,42 +58,42 @@ public class ActionController {
   @GET
   public Response show(
       @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(200, open(security), Submitted.nothing(), List.of(), done);
+    return show(200, open(security), FormData.empty(), List.of(), done);
   }
 
   /** Reports on, accepts, reopens or changes the action, according to the {@code do} field. */
   @POST
-  @AtMost(SentForm.NARRATIVES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     ActionView view = open(security);
-    Submitted said = new Submitted(form);
-    ActionForm filled = new ActionForm(view.action().action(), said);
-    List<FieldError> wrong = filled.wrong();
+    FormData formData = new FormData(form);
+    ActionForm filled = new ActionForm(view.action().action(), formData);
+    List<FieldError> wrong = filled.validate();
     return wrong.isEmpty()
         ? OutcomePage.of(
-            carriedOut(view, filled, TermsFields.terms(said)),
-            now -> Pages.goTo(address(view), Done.RECORDED),
+            execute(view, filled, CommandOptionFields.options(formData)),
+            now -> PageResponses.redirectTo(url(view), FlashMessage.RECORDED),
             (status, reasons) ->
                 show(
                     status,
                     open(security),
-                    said,
-                    reasons.stream().map(ActionController::wrong).toList(),
+                    formData,
+                    reasons.stream().map(ActionController::toFieldError).toList(),
                     null))
-        : show(422, view, said, wrong, null);
+        : show(422, view, formData, wrong, null);
   }
 
-  private Outcome<?> carriedOut(ActionView view, ActionForm filled, Terms terms) {
-    if (filled.reports()) {
+  private Outcome<?> execute(ActionView view, ActionForm filled, CommandOptions terms) {
+    if (filled.isReport()) {
       return casework
           .actions()
           .report(view.caller().who(), view.reference(), filled.report(), terms);
     }
     Command.OnCase command = filled.command().orElseThrow(NotFoundException::new);
-    return casework.cases().on(view.caller().who(), view.reference(), command, terms);
+    return casework.cases().execute(view.caller().who(), view.reference(), command, terms);
   }
 
-  private static FieldError wrong(Reason reason) {
+  private static FieldError toFieldError(Reason reason) {
     return FieldError.of(
         reason,
         switch (reason.field().orElse("")) {
@@ -104,8 +104,8 @@ public class ActionController {
         });
   }
 
-  private static String address(ActionView view) {
-    return Addresses.of(
+  private static String url(ActionView view) {
+    return Urls.of(
         "p",
         view.caller().who().partnership().value(),
         "cases",
@@ -115,9 +115,13 @@ public class ActionController {
   }
 
   private Response show(
-      int status, ActionView view, Submitted said, List<FieldError> wrong, @Nullable String done) {
-    String list = Addresses.of("p", view.caller().who().partnership().value(), "actions");
-    List<AgencyAnswers> agencies =
+      int status,
+      ActionView view,
+      FormData formData,
+      List<FieldError> wrong,
+      @Nullable String done) {
+    String list = Urls.of("p", view.caller().who().partnership().value(), "actions");
+    List<AgencyRepresentatives> agencies =
         view.caller().runs()
             ? casework.access().contacts(view.caller().who(), view.reference())
             : List.of();
@@ -125,16 +129,18 @@ public class ActionController {
         status,
         "actions/action.vm",
         Page.of(view.caller(), MenuSection.ACTIONS, "Action " + view.number())
-            .under(Link.to("Actions", list))
+            .withBreadcrumbs(Link.to("Actions", list))
             .failing(!wrong.isEmpty())
-            .saying(Done.words(done)),
-        ActionPage.of(view, address(view), agencies, said, wrong, Civil.dayOf(casework.now())));
+            .withBanner(FlashMessage.textFor(done)),
+        ActionPage.of(
+            view, url(view), agencies, formData, wrong, LondonTime.dayOf(casework.now())));
   }
 
   private ActionView open(SecurityContext security) {
     return casework
         .actions()
-        .view(PageCallers.who(partnership, security), reference, ActionView.id(number))
+        .view(
+            PageCallerResolver.tenantUser(partnership, security), reference, ActionView.id(number))
         .orElseThrow(NotFoundException::new);
   }
 }

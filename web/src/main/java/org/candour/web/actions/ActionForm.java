@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.casework.command.Command;
-import org.candour.journal.Happening.ActionReported.Progress;
-import org.candour.time.When;
-import org.candour.web.form.Dated;
+import org.candour.journal.JournalEvent.ActionReported.Progress;
+import org.candour.time.EventTime;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.DateInput;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
+import org.candour.web.form.FormData;
 
 /** The submitted form for one action. */
-record ActionForm(String action, Submitted said) {
+record ActionForm(String action, FormData said) {
   static final String DO = "do";
   static final String PROGRESS = "progress";
   static final String TEXT = "text";
@@ -22,26 +22,28 @@ record ActionForm(String action, Submitted said) {
   static final String BY = "by";
   static final String REASON = "reason";
 
-  boolean reports() {
+  boolean isReport() {
     return said.is(DO, "report");
   }
 
   private Optional<Progress> progress() {
-    return Arrays.stream(Progress.values()).filter(one -> said.is(PROGRESS, code(one))).findFirst();
+    return Arrays.stream(Progress.values())
+        .filter(progress -> said.is(PROGRESS, code(progress)))
+        .findFirst();
   }
 
   static String code(Progress progress) {
     return progress.name().toLowerCase(Locale.ROOT);
   }
 
-  List<FieldError> wrong() {
-    List<FieldError> wrong = new ArrayList<>(TermsFields.overlong(TEXT, said));
-    wrong.addAll(TermsFields.overlong(REASON, said));
-    if (reports() && progress().isEmpty()) {
+  List<FieldError> validate() {
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(TEXT, said));
+    wrong.addAll(CommandOptionFields.checkLength(REASON, said));
+    if (isReport() && progress().isEmpty()) {
       wrong.add(FieldError.input(PROGRESS, "Choose how far it has come"));
     }
     if (said.is(DO, "change")) {
-      Dated day = Dated.read(BY, said);
+      DateInput day = DateInput.read(BY, said);
       day.wrong().ifPresent(w -> wrong.add(FieldError.input(BY, "The last day " + w)));
       if (day.when().isEmpty() && day.wrong().isEmpty()) {
         wrong.add(FieldError.input(BY, "Enter the last day"));
@@ -61,10 +63,10 @@ record ActionForm(String action, Submitted said) {
       case "reopen" ->
           Optional.of(new Command.AnswerAction(action, false, Optional.of(said.text(TEXT))));
       case "change" -> {
-        ActionOwner owner = ActionOwner.read(said.text(OWNER));
-        yield Dated.read(BY, said)
+        ActionOwner owner = ActionOwner.parse(said.text(OWNER));
+        yield DateInput.read(BY, said)
             .when()
-            .map(When::day)
+            .map(EventTime::day)
             .map(
                 day ->
                     new Command.ChangeAction(

@@ -2,11 +2,11 @@ package org.candour.web.actions;
 
 import java.time.LocalDate;
 import org.candour.casework.actions.ActionView;
-import org.candour.engine.actions.ActionStanding;
-import org.candour.engine.actions.ActionStanding.State;
-import org.candour.time.Civil;
-import org.candour.web.shared.Addresses;
+import org.candour.engine.actions.ActionStatus;
+import org.candour.engine.actions.ActionStatus.State;
+import org.candour.time.LondonTime;
 import org.candour.web.shared.Badge;
+import org.candour.web.shared.Urls;
 
 /**
  * A one-line summary of an action.
@@ -31,20 +31,20 @@ public record ActionLine(
     String type) {
 
   static ActionLine of(ActionView view, LocalDate today) {
-    ActionStanding its = view.action();
+    ActionStatus action = view.action();
     String base =
-        Addresses.of("p", view.caller().who().partnership().value(), "cases", view.reference());
+        Urls.of("p", view.caller().who().partnership().value(), "cases", view.reference());
     return new ActionLine(
         "Action " + view.number(),
-        base + Addresses.of("actions", view.number()),
+        base + Urls.of("actions", view.number()),
         view.reference(),
         view.inCase() ? base : "",
-        its.what().words(),
+        action.what().words(),
         view.whose(),
-        Civil.words(its.by()),
-        badge(its.state(), its.by(), today),
-        view.isDone() ? "" : view.lastSaid(),
-        view.isDone() ? view.lastSaid() : "",
+        LondonTime.format(action.by()),
+        badge(action.state(), action.by(), today),
+        view.isDone() ? "" : view.latestReport(),
+        view.isDone() ? view.latestReport() : "",
         view.recommendation().orElse(""),
         view.came().stream().findFirst().orElse(""));
   }
@@ -53,7 +53,7 @@ public record ActionLine(
     if (!state.isOpen()) {
       return new Badge(state.waits() ? Badge.Look.RISK : Badge.Look.DONE, state.words());
     }
-    Badge due = Badge.due(Civil.endOf(by), Civil.startOf(today));
+    Badge due = Badge.due(LondonTime.endOf(by), LondonTime.startOf(today));
     return state == State.UNDER_WAY ? new Badge(due.look(), "Under way. " + due.words()) : due;
   }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.casework.access.AccessView.AgencyAnswers;
+import org.candour.casework.access.AccessView.AgencyRepresentatives;
 import org.candour.tenancy.PersonId;
 import org.candour.web.form.Question.Pick;
 
@@ -16,7 +16,7 @@ import org.candour.web.form.Question.Pick;
 record ActionOwner(String agency, Optional<PersonId> person) {
 
   /** Parses {@code police} or {@code police/mo}. */
-  static ActionOwner read(String sent) {
+  static ActionOwner parse(String sent) {
     int end = sent.indexOf('/');
     return end < 0
         ? new ActionOwner(sent, Optional.empty())
@@ -32,22 +32,24 @@ record ActionOwner(String agency, Optional<PersonId> person) {
   public record Group(String label, List<Pick> picks) {}
 
   /** Returns all owner options, grouped by agency. */
-  static List<Group> groups(List<AgencyAnswers> agencies, String picked) {
-    return agencies.stream().map(its -> group(its, picked)).toList();
+  static List<Group> groups(List<AgencyRepresentatives> agencies, String picked) {
+    return agencies.stream()
+        .map(agencyRepresentatives -> group(agencyRepresentatives, picked))
+        .toList();
   }
 
-  private static Group group(AgencyAnswers its, String picked) {
+  private static Group group(AgencyRepresentatives agencyRepresentatives, String picked) {
     List<Pick> picks = new ArrayList<>();
-    picks.add(pick(its.agency(), its.name(), picked));
-    Stream.concat(its.named().stream(), its.others().stream())
+    picks.add(pick(agencyRepresentatives.agency(), agencyRepresentatives.name(), picked));
+    Stream.concat(agencyRepresentatives.named().stream(), agencyRepresentatives.others().stream())
         .forEach(
-            one ->
+            representative ->
                 picks.add(
                     pick(
-                        its.agency() + "/" + one.person(),
-                        one.name() + ", " + its.name(),
+                        agencyRepresentatives.agency() + "/" + representative.person(),
+                        representative.name() + ", " + agencyRepresentatives.name(),
                         picked)));
-    return new Group(its.name(), picks);
+    return new Group(agencyRepresentatives.name(), picks);
   }
 
   private static Pick pick(String value, String label, String picked) {

@@ -4,15 +4,15 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.candour.casework.access.AccessView.AgencyAnswers;
+import org.candour.casework.access.AccessView.AgencyRepresentatives;
 import org.candour.casework.actions.ActionView;
-import org.candour.journal.Happening.ActionReported.Progress;
+import org.candour.journal.JournalEvent.ActionReported.Progress;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.Addresses;
+import org.candour.web.shared.Urls;
 
 /**
  * View model of one action.
@@ -30,7 +30,7 @@ public record ActionPage(
     ActionLine line,
     String action,
     String came,
-    List<Said> said,
+    List<Update> said,
     List<Pick> progress,
     boolean accepts,
     boolean reopens,
@@ -44,44 +44,44 @@ public record ActionPage(
     ErrorSummary wrong) {
 
   /** A report or a response to one. */
-  public record Said(String came, String when, String by, String text) {}
+  public record Update(String came, String when, String by, String text) {}
 
   static ActionPage of(
       ActionView view,
       String address,
-      List<AgencyAnswers> agencies,
-      Submitted said,
+      List<AgencyRepresentatives> agencies,
+      FormData formData,
       List<FieldError> wrong,
       LocalDate today) {
-    boolean keeps = view.caller().runs() && !view.caller().closed();
+    boolean manages = view.caller().runs() && !view.caller().closed();
     boolean open = view.action().state().isOpen();
-    List<Said> words = said(view);
+    List<Update> words = said(view);
     ActionLine line = ActionLine.of(view, today);
-    boolean changing = said.is(ActionForm.DO, "change");
+    boolean changing = formData.is(ActionForm.DO, "change");
     return new ActionPage(
         line,
         address,
         String.join(": ", view.came()),
         words,
-        view.reports() && !view.caller().closed() ? progress(said) : List.of(),
-        keeps && view.action().state().waits(),
-        keeps && !open,
-        keeps && open
+        view.reports() && !view.caller().closed() ? progress(formData) : List.of(),
+        manages && view.action().state().waits(),
+        manages && !open,
+        manages && open
             ? ActionOwner.groups(
                 agencies,
                 changing
-                    ? said.text(ActionForm.OWNER)
+                    ? formData.text(ActionForm.OWNER)
                     : ActionOwner.code(view.action().agency(), view.action().person()))
             : List.of(),
-        changing ? Question.Parts.of(ActionForm.BY, said) : parts(view.action().by()),
-        said.text(ActionForm.TEXT),
-        said.text(ActionForm.REASON),
+        changing ? Question.Parts.of(ActionForm.BY, formData) : parts(view.action().by()),
+        formData.text(ActionForm.TEXT),
+        formData.text(ActionForm.REASON),
         view.evidence(),
         line.caseHref().isEmpty()
             ? ""
             : line.caseHref()
                 + "/files?to="
-                + Addresses.encoded(view.action().review() + "/" + view.action().action()),
+                + Urls.encode(view.action().review() + "/" + view.action().action()),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
   }
@@ -94,34 +94,34 @@ public record ActionPage(
         "");
   }
 
-  private static List<Said> said(ActionView view) {
-    List<Said> all =
+  private static List<Update> said(ActionView view) {
+    List<Update> all =
         new java.util.ArrayList<>(
             view.action().said().stream()
                 .map(
-                    one ->
-                        new Said(
-                            one.came().words(),
-                            one.when().words(),
-                            view.name(one.by()),
-                            one.text().map(text -> text.words()).orElse("")))
+                    update ->
+                        new Update(
+                            update.came().words(),
+                            update.when().words(),
+                            view.name(update.by()),
+                            update.text().map(text -> text.words()).orElse("")))
                 .toList());
     java.util.Collections.reverse(all);
     return all;
   }
 
-  private static List<Pick> progress(Submitted said) {
+  private static List<Pick> progress(FormData formData) {
     return Arrays.stream(Progress.values())
         .map(
-            one ->
+            progress ->
                 new Pick(
-                    ActionForm.code(one),
-                    switch (one) {
+                    ActionForm.code(progress),
+                    switch (progress) {
                       case UNDER_WAY -> "It is under way";
                       case DONE -> "It is done";
                       case CANNOT -> "It cannot be done";
                     },
-                    said.is(ActionForm.PROGRESS, ActionForm.code(one))))
+                    formData.is(ActionForm.PROGRESS, ActionForm.code(progress))))
         .toList();
   }
 }

@@ -16,18 +16,18 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.casework.Casework;
-import org.candour.casework.actions.ActionsWanted;
+import org.candour.casework.actions.ActionSearchCriteria;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.request.Caller;
-import org.candour.journal.Basis;
-import org.candour.time.Civil;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.Done;
+import org.candour.journal.EntryBasis;
+import org.candour.time.LondonTime;
+import org.candour.web.form.FormData;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists actions across all cases, and as a printable report for a board. */
@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ActionsController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -63,24 +63,24 @@ public class ActionsController {
       @QueryParam("page") @DefaultValue("1") int page,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    ActionsWanted wanted = ActionsAsked.of(agency, type, which, text);
+    Caller caller = callers.requireCaller(partnership, security);
+    ActionSearchCriteria wanted = ActionFilterParams.of(agency, type, which, text);
     return pages.show(
         "actions/actions.vm",
-        Page.of(caller, MenuSection.ACTIONS, "Actions").saying(Done.words(done)),
+        Page.of(caller, MenuSection.ACTIONS, "Actions").withBanner(FlashMessage.textFor(done)),
         ActionsPage.of(
             casework.actions().list(caller.who(), wanted, Math.max(1, page)),
             caller,
             wanted,
-            Civil.dayOf(casework.now())));
+            LondonTime.dayOf(casework.now())));
   }
 
   /** Sends reminders for all overdue actions, with one command per case. */
   @POST
   public Response remind(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(form);
-    if (!caller.runs() || !said.is("do", "remind")) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(form);
+    if (!caller.runs() || !formData.is("do", "remind")) {
       throw new NotFoundException();
     }
     casework
@@ -90,40 +90,42 @@ public class ActionsController {
             (reference, actions) ->
                 casework
                     .cases()
-                    .on(
+                    .execute(
                         caller.who(),
                         reference,
                         new Command.RemindActions(actions),
-                        terms(said, reference)));
-    return Pages.goTo(
-        ActionsPage.base(caller) + "?which=" + ActionsWanted.Which.OVERDUE.code(), Done.REMINDED);
+                        terms(formData, reference)));
+    return PageResponses.redirectTo(
+        ActionsPage.base(caller) + "?which=" + ActionSearchCriteria.ProgressFilter.OVERDUE.code(),
+        FlashMessage.REMINDED);
   }
 
   /**
    * Derives an idempotency key for each case, so that submitting twice sends no second reminder.
    */
-  private static Terms terms(Submitted said, String reference) {
-    return new Terms(
-        Basis.ACT,
+  private static CommandOptions terms(FormData formData, String reference) {
+    return new CommandOptions(
+        EntryBasis.ACT,
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        said.key().map(key -> key + "-" + reference));
+        formData.key().map(key -> key + "-" + reference));
   }
 
   /** Shows all matching actions on one page, grouped by recommendation. */
   @GET
   @Path("board")
   public Response board(@Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    ActionsWanted wanted = ActionsAsked.of(agency, type, which, text);
+    Caller caller = callers.requireCaller(partnership, security);
+    ActionSearchCriteria wanted = ActionFilterParams.of(agency, type, which, text);
     return pages.show(
         "actions/board.vm",
-        Page.of(caller, MenuSection.ACTIONS, "Actions for a board").under(ActionsPage.link(caller)),
-        BoardPage.of(
-            casework.actions().whole(caller.who(), wanted),
+        Page.of(caller, MenuSection.ACTIONS, "Actions for a board")
+            .withBreadcrumbs(ActionsPage.link(caller)),
+        BoardReportPage.of(
+            casework.actions().listAll(caller.who(), wanted),
             caller,
             wanted,
-            Civil.dayOf(casework.now())));
+            LondonTime.dayOf(casework.now())));
   }
 }

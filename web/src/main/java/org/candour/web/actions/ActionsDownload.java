@@ -11,8 +11,8 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
-import org.candour.edge.ListAnswer;
-import org.candour.web.shared.PageCallers;
+import org.candour.edge.WorkbookDownload;
+import org.candour.web.shared.PageCallerResolver;
 
 /**
  * Downloads the actions across all cases as a spreadsheet. It renders no page, so it is not an MVC
@@ -22,7 +22,7 @@ import org.candour.web.shared.PageCallers;
 @RequestScoped
 public class ActionsDownload {
   @Inject Casework casework;
-  @Inject PageCallers callers;
+  @Inject PageCallerResolver callers;
 
   @GET
   public Response sheet(
@@ -32,11 +32,11 @@ public class ActionsDownload {
       @QueryParam("which") @DefaultValue("") String which,
       @QueryParam("text") @DefaultValue("") String text,
       @Context SecurityContext security) {
-    return ListAnswer.of(
+    return WorkbookDownload.of(
         casework
             .actions()
             .file(
-                callers.enter(partnership, security).who(),
-                ActionsAsked.of(agency, type, which, text)));
+                callers.requireCaller(partnership, security).who(),
+                ActionFilterParams.of(agency, type, which, text)));
   }
 }

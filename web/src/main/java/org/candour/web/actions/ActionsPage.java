@@ -5,15 +5,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.candour.casework.actions.ActionSearchCriteria;
+import org.candour.casework.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.casework.actions.ActionView;
-import org.candour.casework.actions.ActionsWanted;
-import org.candour.casework.actions.ActionsWanted.Which;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.Pager;
+import org.candour.web.shared.Urls;
 
 /**
  * View model of the action list across all cases.
@@ -37,9 +37,9 @@ public record ActionsPage(
     String key) {
 
   static ActionsPage of(
-      Lists.Page<ActionView> page, Caller caller, ActionsWanted wanted, LocalDate today) {
+      ListRows.Page<ActionView> page, Caller caller, ActionSearchCriteria wanted, LocalDate today) {
     String base = base(caller);
-    String query = ActionsAsked.query(wanted);
+    String query = ActionFilterParams.toQueryString(wanted);
     return new ActionsPage(
         base,
         picks(
@@ -50,18 +50,23 @@ public record ActionsPage(
             "Any type of review",
             caller.framework().reviews().values().stream()
                 .map(t -> new Pick(t.id(), t.name(), t.id().equals(wanted.type())))),
-        Arrays.stream(Which.values())
-            .map(one -> new Pick(one.code(), one.words(), one == wanted.which()))
+        Arrays.stream(ProgressFilter.values())
+            .map(
+                progressFilter ->
+                    new Pick(
+                        progressFilter.code(),
+                        progressFilter.label(),
+                        progressFilter == wanted.which()))
             .toList(),
         wanted.text(),
-        !wanted.equals(ActionsWanted.open()),
-        page.rows().stream().map(one -> ActionLine.of(one, today)).toList(),
+        !wanted.equals(ActionSearchCriteria.open()),
+        page.rows().stream().map(actionView -> ActionLine.of(actionView, today)).toList(),
         Pager.of(page, base + query + "&page="),
-        base + "/board" + ActionsAsked.query(wanted.forABoard()),
+        base + "/board" + ActionFilterParams.toQueryString(wanted.forABoard()),
         base + "/file" + query,
         caller.runs()
             && !caller.closed()
-            && page.rows().stream().anyMatch(one -> one.action().isOverdue(today)),
+            && page.rows().stream().anyMatch(actionView -> actionView.action().isOverdue(today)),
         UUID.randomUUID().toString());
   }
 
@@ -70,7 +75,7 @@ public record ActionsPage(
   }
 
   static String base(Caller caller) {
-    return Addresses.of("p", caller.who().partnership().value(), "actions");
+    return Urls.of("p", caller.who().partnership().value(), "actions");
   }
 
   static Link link(Caller caller) {

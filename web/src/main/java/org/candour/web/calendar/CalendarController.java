@@ -13,9 +13,9 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists a partnership's non-working days. */
@@ -24,18 +24,18 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CalendarController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @GET
   public Response list(
       @PathParam("partnership") String partnership,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     return pages.show(
         "calendar/calendar.vm",
-        CalendarAddress.page(caller, CalendarAddress.TITLE).saying(Done.words(done)),
+        CalendarUrls.page(caller, CalendarUrls.TITLE).withBanner(FlashMessage.textFor(done)),
         CalendarPage.of(
             casework.closures().view(caller.who()).orElseThrow(NotFoundException::new), caller));
   }

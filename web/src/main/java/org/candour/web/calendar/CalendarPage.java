@@ -5,8 +5,8 @@ import java.util.List;
 import org.candour.casework.closure.ClosureView;
 import org.candour.casework.request.Caller;
 import org.candour.engine.closure.Closure;
-import org.candour.journal.Stamp;
-import org.candour.time.Civil;
+import org.candour.journal.EntryMetadata;
+import org.candour.time.LondonTime;
 
 /**
  * View model of a partnership's non-working days.
@@ -41,12 +41,12 @@ public record CalendarPage(
     Comparator<Closure> soonest = Comparator.comparing(Closure::from);
     List<Closure> counting = view.closures().all().stream().filter(Closure::counts).toList();
     return new CalendarPage(
-        view.manages() ? CalendarAddress.close(caller) : "",
-        view.closures().standing().stream()
+        view.manages() ? CalendarUrls.close(caller) : "",
+        view.closures().activeOrPending().stream()
             .filter(closure -> closure.asked().isPresent())
             .map(closure -> row(closure, view, caller))
             .toList(),
-        CalendarAddress.appointing(view, caller),
+        CalendarUrls.appointApproverUrl(view, caller),
         counting.stream()
             .filter(closure -> !closure.until().isBefore(view.today()))
             .sorted(soonest)
@@ -58,19 +58,23 @@ public record CalendarPage(
             .map(closure -> row(closure, view, caller))
             .toList(),
         view.holidays(view.today(), view.today().plusYears(1)).stream()
-            .map(day -> new Holiday(Civil.words(day.day()), day.why()))
+            .map(day -> new Holiday(LondonTime.format(day.day()), day.why()))
             .toList(),
-        Civil.words(view.calendar().knownUntil()));
+        LondonTime.format(view.calendar().knownUntil()));
   }
 
   private static Row row(Closure closure, ClosureView view, Caller caller) {
-    Stamp said = closure.asked().orElse(closure.entry()).stamp();
-    String name = view.names().getOrDefault(said.by().person().value(), said.by().capacity());
+    EntryMetadata entryMetadata = closure.asked().orElse(closure.entry()).stamp();
+    String name =
+        view.names()
+            .getOrDefault(entryMetadata.by().person().value(), entryMetadata.by().capacity());
     return new Row(
-        CalendarAddress.days(closure.from(), closure.until()),
+        CalendarUrls.formatDays(closure.from(), closure.until()),
         closure.name(),
-        view.manages() ? name + ", " + Civil.words(Civil.dayOf(said.recorded())) : "",
-        view.manages() ? CalendarAddress.one(caller, closure.place()) : "",
+        view.manages()
+            ? name + ", " + LondonTime.format(LondonTime.dayOf(entryMetadata.recorded()))
+            : "",
+        view.manages() ? CalendarUrls.closure(caller, closure.place()) : "",
         closure.counts());
   }
 }

@@ -16,23 +16,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.Casework;
+import org.candour.casework.closure.ClosureImpact;
 import org.candour.casework.closure.ClosureView;
-import org.candour.casework.closure.Foretold;
 import org.candour.casework.command.Command;
 import org.candour.casework.request.Caller;
-import org.candour.edge.AtMost;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 import org.candour.engine.closure.Closure;
 import org.candour.rule.Reason;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /** Withdraws a closure, or records the second person's approval or refusal. */
 @Path("p/{partnership}/calendar/{place: \\d{1,9}}")
@@ -43,8 +43,8 @@ public class ClosureController {
   static final String ANSWER = "answer";
 
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -53,48 +53,58 @@ public class ClosureController {
   long place;
 
   @GET
-  @Paced(Pace.COMPARISON)
+  @RateLimited(RateLimit.COMPARISON)
   public Response form(@Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    return show(200, caller, Submitted.nothing(), List.of());
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, caller, FormData.empty(), List.of());
   }
 
   @POST
-  @AtMost(SentForm.NARRATIVES)
-  @Paced(Pace.COMPARISON)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  @RateLimited(RateLimit.COMPARISON)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(sent);
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
     Closure closure = closure(view(caller));
-    List<FieldError> wrong = new ArrayList<>(TermsFields.overlong(REASON, said));
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
     boolean answers = closure.asked().isPresent();
-    if (answers && !said.is(ANSWER, "yes") && !said.is(ANSWER, "no")) {
+    if (answers && !formData.is(ANSWER, "yes") && !formData.is(ANSWER, "no")) {
       wrong.add(FieldError.input(ANSWER, "Choose whether you agree"));
     }
     if (!wrong.isEmpty()) {
-      return show(422, caller, said, wrong);
+      return show(422, caller, formData, wrong);
     }
     return OutcomePage.of(
-        casework.closures().on(caller.who(), command(closure, said), TermsFields.terms(said)),
-        done -> Pages.goTo(CalendarAddress.all(caller), answers ? Done.RECORDED : Done.TAKEN_BACK),
+        casework
+            .closures()
+            .execute(
+                caller.who(), command(closure, formData), CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                CalendarUrls.all(caller),
+                answers ? FlashMessage.RECORDED : FlashMessage.TAKEN_BACK),
         (status, reasons) ->
-            show(status, caller, said, reasons.stream().map(ClosureController::wrong).toList()));
+            show(
+                status,
+                caller,
+                formData,
+                reasons.stream().map(ClosureController::toFieldError).toList()));
   }
 
-  private static Command.OnDays command(Closure closure, Submitted said) {
-    String reason = said.text(REASON);
+  private static Command.OnDays command(Closure closure, FormData formData) {
+    String reason = formData.text(REASON);
     return closure
         .asked()
         .<Command.OnDays>map(
             entry ->
                 new Command.AnswerDays(
                     entry.place(),
-                    said.is(ANSWER, "yes"),
+                    formData.is(ANSWER, "yes"),
                     Optional.of(reason).filter(r -> !r.isEmpty())))
         .orElseGet(() -> new Command.OpenDays(closure.place(), reason));
   }
 
-  private static FieldError wrong(Reason reason) {
+  private static FieldError toFieldError(Reason reason) {
     return FieldError.of(reason, reason.field().filter(REASON::equals).orElse(""));
   }
 
@@ -110,17 +120,17 @@ public class ClosureController {
     return view.at(place).orElseThrow(NotFoundException::new);
   }
 
-  private Response show(int status, Caller caller, Submitted said, List<FieldError> wrong) {
+  private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
     ClosureView view = view(caller);
     Closure closure = closure(view);
-    Foretold foretold =
-        casework.closures().foretell(caller.who(), place).orElseThrow(NotFoundException::new);
+    ClosureImpact foretold =
+        casework.closures().forecastImpact(caller.who(), place).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "calendar/closure.vm",
-        CalendarAddress.below(
+        CalendarUrls.below(
                 caller, closure.asked().isPresent() ? "Do you agree?" : "Open these days again")
             .failing(!wrong.isEmpty()),
-        ClosurePage.of(closure, view, foretold, caller, said, wrong));
+        ClosurePage.of(closure, view, foretold, caller, formData, wrong));
   }
 }

@@ -2,15 +2,15 @@ package org.candour.web.calendar;
 
 import java.util.List;
 import java.util.UUID;
+import org.candour.casework.closure.ClosureImpact;
 import org.candour.casework.closure.ClosureView;
-import org.candour.casework.closure.Foretold;
 import org.candour.casework.request.Caller;
 import org.candour.engine.closure.Closure;
-import org.candour.journal.Stamp;
-import org.candour.time.Civil;
+import org.candour.journal.EntryMetadata;
+import org.candour.time.LondonTime;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 
 /**
  * View model of a closure that is to be withdrawn or approved.
@@ -34,7 +34,7 @@ public record ClosurePage(
     boolean theirs,
     boolean second,
     String appointing,
-    ForetoldPart moves,
+    ClosureImpactSection moves,
     String reason,
     String reasonError,
     String answer,
@@ -45,29 +45,29 @@ public record ClosurePage(
   static ClosurePage of(
       Closure closure,
       ClosureView view,
-      Foretold foretold,
+      ClosureImpact foretold,
       Caller caller,
-      Submitted said,
+      FormData formData,
       List<FieldError> wrong) {
-    Stamp asked = closure.asked().orElse(closure.entry()).stamp();
+    EntryMetadata asked = closure.asked().orElse(closure.entry()).stamp();
     return new ClosurePage(
-        CalendarAddress.one(caller, closure.place()),
-        CalendarAddress.all(caller),
-        CalendarAddress.days(closure.from(), closure.until()),
+        CalendarUrls.closure(caller, closure.place()),
+        CalendarUrls.all(caller),
+        CalendarUrls.formatDays(closure.from(), closure.until()),
         closure.name(),
         view.names().getOrDefault(asked.by().person().value(), asked.by().capacity())
             + ", "
-            + Civil.words(Civil.dayOf(asked.recorded())),
+            + LondonTime.format(LondonTime.dayOf(asked.recorded())),
         foretold.opens(),
         closure.asked().isPresent(),
-        view.isTheirs(closure),
+        view.isRequestedByViewer(closure),
         foretold.second(),
-        CalendarAddress.appointing(view, caller),
-        ForetoldPart.of(foretold, caller),
-        said.text(ClosureController.REASON),
-        FieldError.with(ClosureController.REASON, wrong),
-        said.text(ClosureController.ANSWER),
-        FieldError.with(ClosureController.ANSWER, wrong),
+        CalendarUrls.appointApproverUrl(view, caller),
+        ClosureImpactSection.of(foretold, caller),
+        formData.text(ClosureController.REASON),
+        FieldError.messageFor(ClosureController.REASON, wrong),
+        formData.text(ClosureController.ANSWER),
+        FieldError.messageFor(ClosureController.ANSWER, wrong),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
   }

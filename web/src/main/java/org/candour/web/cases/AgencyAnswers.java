@@ -3,7 +3,7 @@ package org.candour.web.cases;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.StepStatus;
 import org.candour.framework.Framework;
 import org.candour.pathway.Step;
 import org.candour.web.shared.Badge;
@@ -17,26 +17,26 @@ import org.candour.wording.FrameworkNames;
 public record AgencyAnswers(String title, String href, List<Row> rows) {
   public record Row(String agency, Badge badge) {}
 
-  static AgencyAnswers ofInvolved(StepStanding standing, Framework framework, String here) {
+  static AgencyAnswers ofInvolved(StepStatus standing, Framework framework, String here) {
     return new AgencyAnswers("Agencies involved", here + "/agencies", rows(standing, framework));
   }
 
-  static AgencyAnswers ofEvery(StepStanding standing, Framework framework) {
+  static AgencyAnswers ofEvery(StepStatus standing, Framework framework) {
     return new AgencyAnswers(standing.step().name(), "", rows(standing, framework));
   }
 
   /** Returns the names of the agencies that have not answered. */
-  static Stream<String> waiting(StepStanding standing, Framework framework) {
+  static Stream<String> waiting(StepStatus standing, Framework framework) {
     return standing.agencies().stream()
         .filter(agency -> !standing.byAgency().containsKey(agency))
         .map(agency -> FrameworkNames.agency(framework, agency));
   }
 
-  private static List<Row> rows(StepStanding standing, Framework framework) {
+  private static List<Row> rows(StepStatus standing, Framework framework) {
     return standing.agencies().stream().map(a -> row(a, standing, framework)).toList();
   }
 
-  private static Row row(String agency, StepStanding standing, Framework framework) {
+  private static Row row(String agency, StepStatus standing, Framework framework) {
     Map<String, String> answers = standing.byAgency();
     String answer = answers.get(agency);
     return new Row(

@@ -17,10 +17,10 @@ import org.candour.casework.cases.CaseService;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.ReadKind;
-import org.candour.web.shared.Done;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** The pages of a case: its overview, steps, papers, facts, meetings and history. */
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CaseController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @GET
   public Response show(
@@ -41,23 +41,23 @@ public class CaseController {
     CaseService.Verified verified =
         casework
             .cases()
-            .verified(PageCallers.who(partnership, security), reference)
+            .verified(PageCallerResolver.tenantUser(partnership, security), reference)
             .orElseThrow(NotFoundException::new);
     CaseView view = verified.view();
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
-      return CaseHead.declareFirst(caller, view, done);
+      return CaseHeader.redirectToDeclarations(caller, view, done);
     }
-    Page frame = CaseHead.page(caller, view.title()).saying(Done.words(done));
+    Page frame = CaseHeader.page(caller, view.title()).withBanner(FlashMessage.textFor(done));
     if (view.isLimited()) {
       return pages.show("cases/limited.vm", frame, LimitedCasePage.of(view));
     }
     return pages.show(
         "cases/case.vm",
         frame,
-        new OneScreen(view)
+        new CaseOverviewBuilder(view)
             .page(verified.holds())
-            .leadingOn(
+            .withDuplicateLink(
                 other ->
                     casework.lists().cases(caller.who(), other, 1).rows().stream()
                         .anyMatch(row -> row.reference().equals(other))));
@@ -70,8 +70,13 @@ public class CaseController {
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @Context SecurityContext security) {
-    return part(
-        partnership, reference, security, "steps", "all steps", v -> new CasePages(v).steps());
+    return showSubpage(
+        partnership,
+        reference,
+        security,
+        "steps",
+        "all steps",
+        v -> new CasePageFactory(v).steps());
   }
 
   /** Shows the papers compiled for the case. */
@@ -81,13 +86,13 @@ public class CaseController {
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @Context SecurityContext security) {
-    return part(
+    return showSubpage(
         partnership,
         reference,
         security,
         "papers",
         "papers",
-        v -> new CasePages(v).steps("/papers"));
+        v -> new CasePageFactory(v).steps("/papers"));
   }
 
   /** Shows the known facts of the case. */
@@ -97,7 +102,8 @@ public class CaseController {
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @Context SecurityContext security) {
-    return part(partnership, reference, security, "known", "what is known", KnownPage::of);
+    return showSubpage(
+        partnership, reference, security, "known", "what is known", KnownFactsPage::of);
   }
 
   /** Shows the meetings that have the case on their agenda. */
@@ -107,7 +113,7 @@ public class CaseController {
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @Context SecurityContext security) {
-    return part(partnership, reference, security, "meetings", "meetings", MeetingLine::of);
+    return showSubpage(partnership, reference, security, "meetings", "meetings", MeetingLine::of);
   }
 
   /** Redirects to the page where a due task is done, or to its status if it cannot be done yet. */
@@ -121,11 +127,11 @@ public class CaseController {
       @Context SecurityContext security) {
     CaseView view = callers.openCase(partnership, reference, security);
     return view.toDeclare().isEmpty()
-        ? Pages.goTo(new OneScreen(view).task(review, step))
-        : CaseHead.declareFirst(view.caller(), view, null);
+        ? PageResponses.redirectTo(new CaseOverviewBuilder(view).taskUrl(review, step))
+        : CaseHeader.redirectToDeclarations(view.caller(), view, null);
   }
 
-  private Response part(
+  private Response showSubpage(
       String partnership,
       String reference,
       SecurityContext security,
@@ -136,9 +142,9 @@ public class CaseController {
     return view.toDeclare().isEmpty()
         ? pages.show(
             "cases/" + template + ".vm",
-            CaseHead.below(view, view.title() + ": " + title),
+            CaseHeader.subpage(view, view.title() + ": " + title),
             page.apply(view))
-        : CaseHead.declareFirst(view.caller(), view, null);
+        : CaseHeader.redirectToDeclarations(view.caller(), view, null);
   }
 
   @GET
@@ -151,16 +157,16 @@ public class CaseController {
     CaseView view = callers.openCase(partnership, reference, ReadKind.HISTORY, security);
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
-      return CaseHead.declareFirst(caller, view, done);
+      return CaseHeader.redirectToDeclarations(caller, view, done);
     }
     HistoryPage page =
         new HistoryPage(
-            CaseHead.of(view, "/history"),
-            new CasePages(view).events(),
-            new CasePages(view).unseen());
+            CaseHeader.of(view, "/history"),
+            new CasePageFactory(view).events(),
+            new CasePageFactory(view).withheldReasons());
     return pages.show(
         "cases/history.vm",
-        CaseHead.below(view, view.title() + ": history").saying(Done.words(done)),
+        CaseHeader.subpage(view, view.title() + ": history").withBanner(FlashMessage.textFor(done)),
         page);
   }
 }

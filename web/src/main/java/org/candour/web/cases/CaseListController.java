@@ -16,13 +16,13 @@ import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
 import org.candour.edge.Heavy;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.Done;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Now;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and searches cases. */
@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class CaseListController {
-  private static final int LONGEST = 80;
+  private static final int MAX_TEXT_LENGTH = 80;
 
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
-  @Inject Now now;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
 
   @GET
   public Response list(
@@ -44,26 +44,26 @@ public class CaseListController {
       @QueryParam("page") @DefaultValue("1") int page,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    return show(callers.enter(partnership, security), text, page, done);
+    return show(callers.requireCaller(partnership, security), text, page, done);
   }
 
   /** Searches by POST, because the text may be a name and URLs are stored by browsers and logs. */
   @POST
-  @LooksFirst
+  @HasPreview
   @Heavy
   public Response find(
       @PathParam("partnership") String partnership,
       @FormParam("text") @DefaultValue("") String text,
       @FormParam("page") @DefaultValue("1") int page,
       @Context SecurityContext security) {
-    return show(callers.enter(partnership, security), text, page, null);
+    return show(callers.requireCaller(partnership, security), text, page, null);
   }
 
   private Response show(Caller caller, String text, int page, @Nullable String done) {
-    String wanted = text.strip().substring(0, Math.min(LONGEST, text.strip().length()));
+    String wanted = text.strip().substring(0, Math.min(MAX_TEXT_LENGTH, text.strip().length()));
     return pages.show(
         "cases/cases.vm",
-        Page.of(caller, MenuSection.CASES, "Cases").saying(Done.words(done)),
+        Page.of(caller, MenuSection.CASES, "Cases").withBanner(FlashMessage.textFor(done)),
         CaseListPage.of(
             casework.lists().search(caller.who(), wanted, Math.max(1, page)),
             caller,

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.casework.search.SearchResults;
-import org.candour.time.Civil;
-import org.candour.web.shared.Addresses;
+import org.candour.time.LondonTime;
 import org.candour.web.shared.Badge;
 import org.candour.web.shared.FormPager;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.Pager;
+import org.candour.web.shared.Urls;
 
 /**
  * The list of cases as its page shows it.
@@ -56,8 +56,8 @@ public record CaseListPage(
       String day) {}
 
   static CaseListPage of(SearchResults results, Caller caller, String text, Instant now) {
-    String base = Addresses.of("p", caller.who().partnership().value());
-    Lists.Page<Lists.CaseRow> page = results.cases();
+    String base = Urls.of("p", caller.who().partnership().value());
+    ListRows.Page<ListRows.CaseRow> page = results.cases();
     boolean onlyThisPage = !results.notSearched().isEmpty() && page.pages() > 1;
     return new CaseListPage(
         base,
@@ -68,7 +68,7 @@ public record CaseListPage(
         results.meetings().rows().stream().map(meeting -> link(meeting, base)).toList(),
         FormPager.of(results.meetings()).shown(),
         results.notSearched(),
-        base + "/spreadsheets/cases?" + asked(page.rows(), text),
+        base + "/spreadsheets/cases?" + spreadsheetQuery(page.rows(), text),
         onlyThisPage ? "Download this page as a spreadsheet" : "Download as a spreadsheet",
         caller.runs());
   }
@@ -77,13 +77,13 @@ public record CaseListPage(
     return new Link(
         (match.inMinutes() ? "Minutes of the " : "Files of the ") + match.title(),
         base
-            + Addresses.of(
+            + Urls.of(
                 "meetings", match.body(), match.meeting(), match.inMinutes() ? "minutes" : "files"),
         false);
   }
 
-  private static String href(Lists.Found found, String base, String reference) {
-    String casePage = base + Addresses.of("cases", reference);
+  private static String href(ListRows.Found found, String base, String reference) {
+    String casePage = base + Urls.of("cases", reference);
     return switch (found.source()) {
       case NAME -> casePage;
       case ENTRY -> casePage + "/history#entry-" + found.place();
@@ -91,7 +91,7 @@ public record CaseListPage(
       case MINUTES ->
           found
               .meeting()
-              .map(row -> base + Addresses.of("meetings", row.body(), row.meeting(), "minutes"))
+              .map(row -> base + Urls.of("meetings", row.body(), row.meeting(), "minutes"))
               .orElse(casePage);
     };
   }
@@ -100,11 +100,11 @@ public record CaseListPage(
    * Builds the spreadsheet query. Results of a name or text search are requested by reference, so
    * that no name appears in a URL.
    */
-  private static String asked(List<Lists.CaseRow> rows, String text) {
+  private static String spreadsheetQuery(List<ListRows.CaseRow> rows, String text) {
     return rows.stream().allMatch(row -> row.found().isEmpty())
-        ? "text=" + Addresses.encoded(text)
+        ? "text=" + Urls.encode(text)
         : rows.stream()
-            .map(row -> "case=" + Addresses.encoded(row.reference()))
+            .map(row -> "case=" + Urls.encode(row.reference()))
             .collect(Collectors.joining("&"));
   }
 
@@ -117,19 +117,19 @@ public record CaseListPage(
     return badge.look() == Badge.Look.OVER ? new Badge(badge.look(), "Overdue") : badge;
   }
 
-  private static Row row(Lists.CaseRow row, String base, Instant now) {
+  private static Row row(ListRows.CaseRow row, String base, Instant now) {
     Optional<Instant> due = row.nextDue();
     return new Row(
         row.title(),
         row.title().contains(row.reference()) ? "" : row.reference(),
-        base + Addresses.of("cases", row.reference()),
+        base + Urls.of("cases", row.reference()),
         row.initials(),
-        row.found().map(Lists.Found::title).orElse(""),
+        row.found().map(ListRows.Found::title).orElse(""),
         row.found().map(found -> href(found, base, row.reference())).orElse(""),
         row.reviewType(),
-        row.stands(),
+        row.statusLabel(),
         row.received().words(),
         due.map(d -> badge(d, now)).orElse(new Badge(Badge.Look.REST, "Nothing due")),
-        due.map(d -> Civil.words(Badge.lastDay(d))).orElse(""));
+        due.map(d -> LondonTime.format(Badge.lastDay(d))).orElse(""));
   }
 }

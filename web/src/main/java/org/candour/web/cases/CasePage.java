@@ -22,24 +22,24 @@ import org.candour.web.shared.Link;
  * @param whole text saying whether the hash chain of the case's journal is intact
  */
 public record CasePage(
-    CaseHead head,
+    CaseHeader head,
     String overdue,
     List<NextDue> clock,
     List<NextDue> next,
     List<ToDo> todo,
     String more,
-    List<Silent> silent,
+    List<AwaitedAgencies> silent,
     List<MeetingLine> meeting,
-    List<Event> latest,
+    List<HistoryItem> latest,
     List<Link> notices,
     List<Review> reviews,
     List<Link> rest,
     String whole) {
 
   /** Returns a copy that links to the duplicated case, if the user has access to it. */
-  CasePage leadingOn(Predicate<String> opens) {
+  CasePage withDuplicateLink(Predicate<String> opens) {
     return new CasePage(
-        head.leadingOn(opens),
+        head.withDuplicateLink(opens),
         overdue,
         clock,
         next,
@@ -61,7 +61,7 @@ public record CasePage(
    * @param agencies their names, or a note that there are none yet
    * @param href the URL that shows who has answered and sends reminders
    */
-  public record Silent(String step, List<String> agencies, String href) {}
+  public record AwaitedAgencies(String step, List<String> agencies, String href) {}
 
   /**
    * One review.

@@ -3,25 +3,25 @@ package org.candour.web.cases;
 import java.util.Set;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.request.Caller;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.Corrected;
-import org.candour.web.shared.Addresses;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.web.shared.Urls;
 import org.candour.wording.CorrectedEntry;
 
 /** Determines who may correct a journal entry, and the URL for doing so. */
-public record CorrectableEntry(CaseView view, Entry entry) {
+public record CorrectableEntry(CaseView view, JournalEntry entry) {
   /** The event types that have no correctable content. */
   private static final Set<Class<?>> NOTHING_TO_CORRECT =
       Set.of(
           Corrected.class,
-          Happening.ValuesErased.class,
-          Happening.HoldPlaced.class,
-          Happening.HoldLifted.class,
-          Happening.RetentionEnded.class,
-          Happening.GoesByVersion.class,
-          Happening.AttendanceCorrected.class,
-          Happening.CaseOpened.class);
+          JournalEvent.ValuesErased.class,
+          JournalEvent.HoldPlaced.class,
+          JournalEvent.HoldLifted.class,
+          JournalEvent.RetentionEnded.class,
+          JournalEvent.GoesByVersion.class,
+          JournalEvent.AttendanceCorrected.class,
+          JournalEvent.CaseOpened.class);
 
   /** Returns the entry with its corrections applied. */
   public CorrectedEntry corrected() {
@@ -37,19 +37,19 @@ public record CorrectableEntry(CaseView view, Entry entry) {
     return !NOTHING_TO_CORRECT.contains(entry.what().getClass())
         && !corrected().withdrawn()
         && view.erased().isEmpty()
-        && (entry.what() instanceof Happening.ScrutinyNoted
+        && (entry.what() instanceof JournalEvent.ScrutinyNoted
             ? own && caller.scrutinises()
             : own || (caller.runs() && !view.answered().contains(entry.place())));
   }
 
   /** Whether the entry may be withdrawn. The opening of a review may not. */
   public boolean mayBeWithdrawn() {
-    return !(entry.what() instanceof Happening.ReviewOpened);
+    return !(entry.what() instanceof JournalEvent.ReviewOpened);
   }
 
   /** Returns the URL of the correction form. */
   String href(Caller caller) {
-    return CaseHead.address(caller, view.reference())
-        + Addresses.of("history", Long.toString(entry.place()), "correct");
+    return CaseHeader.url(caller, view.reference())
+        + Urls.of("history", Long.toString(entry.place()), "correct");
   }
 }

@@ -11,10 +11,10 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.casework.record.Exports;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
-import org.candour.web.shared.PageCallers;
+import org.candour.casework.record.CaseExportService;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.web.shared.PageCallerResolver;
 
 /**
  * Downloads a case export or the proof of one decision. It renders no page, so it is not an MVC
@@ -25,35 +25,37 @@ import org.candour.web.shared.PageCallers;
 public class ExportDownload {
   private static final String ZIP = "application/zip";
 
-  @Inject Exports exports;
-  @Inject PageCallers callers;
+  @Inject CaseExportService exports;
+  @Inject PageCallerResolver callers;
 
   @GET
   @Path("export")
-  @Paced(Pace.EXPORT)
+  @RateLimited(RateLimit.EXPORT)
   public Response export(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @Context SecurityContext security) {
-    return file(exports.ofCase(callers.enter(partnership, security).who(), reference));
+    return file(exports.ofCase(callers.requireCaller(partnership, security).who(), reference));
   }
 
   @GET
   @Path("history/{place: \\d{1,9}}/proof")
-  @Paced(Pace.EXPORT)
+  @RateLimited(RateLimit.EXPORT)
   public Response proof(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @PathParam("place") long place,
       @Context SecurityContext security) {
-    return file(exports.ofDecision(callers.enter(partnership, security).who(), reference, place));
+    return file(
+        exports.ofDecision(callers.requireCaller(partnership, security).who(), reference, place));
   }
 
-  private static Response file(Optional<Exports.File> file) {
-    Exports.File there = file.orElseThrow(NotFoundException::new);
-    return Response.ok(there.content().array(), ZIP)
+  private static Response file(Optional<CaseExportService.Download> file) {
+    CaseExportService.Download download = file.orElseThrow(NotFoundException::new);
+    return Response.ok(download.content().array(), ZIP)
         .header(
-            HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + there.plainName() + "\"")
+            HttpHeaders.CONTENT_DISPOSITION,
+            "attachment; filename=\"" + download.plainName() + "\"")
         .build();
   }
 }

@@ -8,8 +8,8 @@ import org.candour.web.shared.ReasonView;
  *
  * @param unseen the reasons why some entries are withheld from the user for now
  */
-public record HistoryPage(CaseHead head, List<Event> events, List<ReasonView> unseen) {
-  HistoryPage(CaseHead head, List<Event> events) {
+public record HistoryPage(CaseHeader head, List<HistoryItem> events, List<ReasonView> unseen) {
+  HistoryPage(CaseHeader head, List<HistoryItem> events) {
     this(head, events, List.of());
   }
 }

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.request.Caller;
-import org.candour.engine.actions.ActionStanding;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.actions.ActionStatus;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
 import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.ReviewOpened;
-import org.candour.journal.Happening.StepDone;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.journal.JournalEvent.StepDone;
 import org.candour.pathway.Step;
-import org.candour.time.Civil;
-import org.candour.web.form.Line;
-import org.candour.web.shared.Addresses;
+import org.candour.time.LondonTime;
+import org.candour.web.form.AnswerLine;
 import org.candour.web.shared.Link;
+import org.candour.web.shared.Urls;
 
 /**
  * The case page for a person who reads no review in full, such as an agency contact: who the case
@@ -27,8 +27,8 @@ import org.candour.web.shared.Link;
  * @param actions their agency's actions
  */
 public record LimitedCasePage(
-    CaseHead head,
-    List<Line> details,
+    CaseHeader head,
+    List<AnswerLine> details,
     List<ToDo> todo,
     List<ReviewPanel.Finished> outcomes,
     List<Link> sent,
@@ -36,11 +36,11 @@ public record LimitedCasePage(
     List<Link> more) {
 
   static LimitedCasePage of(CaseView view) {
-    CaseHead head = CaseHead.of(view, "");
+    CaseHeader head = CaseHeader.of(view, "");
     return new LimitedCasePage(
         head,
-        KnownPage.of(view).facts(),
-        new OneScreen(view).todo(),
+        KnownFactsPage.of(view).facts(),
+        new CaseOverviewBuilder(view).todo(),
         view.assessment().reviews().stream().flatMap(LimitedCasePage::outcomes).toList(),
         sent(view, head.base()),
         view.assessment().plan().actions().stream()
@@ -49,7 +49,7 @@ public record LimitedCasePage(
         more(view, head.base()));
   }
 
-  private static Stream<ReviewPanel.Finished> outcomes(ReviewStanding review) {
+  private static Stream<ReviewPanel.Finished> outcomes(ReviewStatus review) {
     return review.steps().stream()
         .filter(step -> step.step() instanceof Step.Decision && step.outcomeLabel().isPresent())
         .map(
@@ -57,22 +57,24 @@ public record LimitedCasePage(
                 new ReviewPanel.Finished(
                     step.step().name(),
                     step.outcomeLabel().orElseThrow(),
-                    step.met().map(met -> Civil.words(met.day())).orElse("")));
+                    step.met().map(met -> LondonTime.format(met.day())).orElse("")));
   }
 
   private static List<Link> sent(CaseView view, String base) {
     return KnownEntry.upTo(Instant.MAX, view.history()).stream()
-        .filter(KnownEntry::stands)
+        .filter(KnownEntry::isActive)
         .filter(known -> isOwn(known.entry(), view.caller()))
         .map(
             known ->
                 Link.to(
-                    view.words().title(known.entry()) + ", " + Civil.words(known.happened().day()),
+                    view.words().title(known.entry())
+                        + ", "
+                        + LondonTime.format(known.happened().day()),
                     address(known, view, base)))
         .toList();
   }
 
-  private static boolean isOwn(Entry entry, Caller caller) {
+  private static boolean isOwn(JournalEntry entry, Caller caller) {
     if (entry.what() instanceof ReviewOpened referral) {
       return caller.agencies().contains(referral.agency());
     }
@@ -87,8 +89,8 @@ public record LimitedCasePage(
     if (known.what() instanceof StepDone done
         && done.agency().isPresent()
         && hasReturnPage(done, view)) {
-      return CaseHead.steps(base, done.review())
-          + Addresses.of(done.step(), "return", done.agency().get());
+      return CaseHeader.stepsUrl(base, done.review())
+          + Urls.of(done.step(), "return", done.agency().get());
     }
     return base + "/history#entry-" + known.place();
   }
@@ -98,20 +100,19 @@ public record LimitedCasePage(
         .filter(review -> review.review().equals(done.review()))
         .flatMap(review -> review.step(done.step()).stream())
         .anyMatch(
-            step ->
-                step.state() == StepStanding.State.MET || step.state() == StepStanding.State.OPEN);
+            step -> step.state() == StepStatus.State.MET || step.state() == StepStatus.State.OPEN);
   }
 
-  private static Link link(ActionStanding action, String base) {
+  private static Link link(ActionStatus action, String base) {
     String number = action.action().substring(action.action().lastIndexOf('-') + 1);
     return Link.to(
         action.what().open().words()
             + " ("
             + action.state().words()
             + ", due "
-            + Civil.words(action.by())
+            + LondonTime.format(action.by())
             + ")",
-        base + Addresses.of("actions", number));
+        base + Urls.of("actions", number));
   }
 
   private static List<Link> more(CaseView view, String base) {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.candour.casework.cases.CaseView;
-import org.candour.web.shared.Addresses;
+import org.candour.web.shared.Urls;
 
 /**
  * A meeting that has a case on its agenda.
@@ -14,9 +14,9 @@ import org.candour.web.shared.Addresses;
 public record MeetingLine(String body, String when, String href, Instant starts, Instant over) {
 
   /** The meetings of a case, newest first. */
-  public record Page(CaseHead head, List<MeetingLine> rows) {
+  public record Page(CaseHeader head, List<MeetingLine> rows) {
     /** Returns the next meeting, if any. */
-    List<MeetingLine> ahead(Instant now) {
+    List<MeetingLine> nextMeeting(Instant now) {
       return rows.stream()
           .filter(row -> !row.over().isBefore(now))
           .min(Comparator.comparing(MeetingLine::starts))
@@ -26,16 +26,16 @@ public record MeetingLine(String body, String when, String href, Instant starts,
   }
 
   static Page of(CaseView view) {
-    String base = Addresses.of("p", view.caller().who().partnership().value(), "meetings");
+    String base = Urls.of("p", view.caller().who().partnership().value(), "meetings");
     return new Page(
-        CaseHead.of(view, "/meetings"),
+        CaseHeader.of(view, "/meetings"),
         view.meetings().stream()
             .map(
                 m ->
                     new MeetingLine(
                         m.bodyName(),
                         m.startsAt().words(m.closed()),
-                        base + Addresses.of(m.body(), m.meeting()),
+                        base + Urls.of(m.body(), m.meeting()),
                         m.startsAt().start(),
                         m.startsAt().last()))
             .distinct()

@@ -3,9 +3,9 @@ package org.candour.web.cases;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.engine.progress.Due;
-import org.candour.engine.progress.StepStanding;
-import org.candour.time.When;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.time.EventTime;
 import org.candour.web.shared.Badge;
 
 /** A deadline on the timeline, with its start date and the date on which it was met, if any. */
@@ -19,20 +19,21 @@ record Milestone(
     Optional<String> closed,
     Optional<LocalDate> met) {
 
-  static Milestone of(Due due, StepStanding step, Instant now) {
-    boolean done = due.state() == Due.State.MET || due.state() == Due.State.MET_LATE;
+  static Milestone of(StepDeadline due, StepStatus step, Instant now) {
+    boolean done =
+        due.state() == StepDeadline.State.MET || due.state() == StepDeadline.State.MET_LATE;
     return new Milestone(
         due.stepName(),
-        Deadline.owes(due, due.owesName()),
+        DeadlineView.owes(due, due.owesName()),
         Badge.of(due, now),
         due.reckoning().map(r -> r.anchor().day()),
         due.opens().map(r -> r.day()),
         due.day(),
         due.closed(),
-        done ? step.met().map(When::day) : Optional.empty());
+        done ? step.met().map(EventTime::day) : Optional.empty());
   }
 
-  boolean dated() {
+  boolean hasDueDate() {
     return due.isPresent();
   }
 }

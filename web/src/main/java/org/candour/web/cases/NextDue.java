@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.Due;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
 import org.candour.pathway.Step;
 import org.candour.web.shared.Badge;
 import org.candour.web.shared.ReasonView;
@@ -43,7 +43,7 @@ public record NextDue(
    * are listed separately.
    */
   static List<NextDue> ofOthers(CaseView view, String base, Instant now) {
-    Optional<Due> decision = decision(view);
+    Optional<StepDeadline> decision = decision(view);
     return dated(view)
         .takeWhile(d -> !Optional.of(d).equals(decision))
         .map(d -> of(d, view, base, now))
@@ -52,31 +52,31 @@ public record NextDue(
         .toList();
   }
 
-  private static Stream<Due> dated(CaseView view) {
+  private static Stream<StepDeadline> dated(CaseView view) {
     return view.assessment().open().stream().filter(d -> d.dueBefore().isPresent());
   }
 
-  private static Optional<Due> decision(CaseView view) {
-    return dated(view).filter(d -> decides(d, view)).findFirst();
+  private static Optional<StepDeadline> decision(CaseView view) {
+    return dated(view).filter(d -> isOpenDecision(d, view)).findFirst();
   }
 
-  private static boolean decides(Due due, CaseView view) {
-    return due.state() == Due.State.OPEN
+  private static boolean isOpenDecision(StepDeadline due, CaseView view) {
+    return due.state() == StepDeadline.State.OPEN
         && view.assessment()
             .review(due.review())
             .flatMap(r -> r.step(due.step()))
-            .map(StepStanding::step)
+            .map(StepStatus::step)
             .filter(Step.Decision.class::isInstance)
             .isPresent();
   }
 
-  static NextDue of(Due due, CaseView view, String base, Instant now) {
-    Optional<ReviewStanding> review = view.assessment().review(due.review());
-    Optional<StepStanding> step = review.flatMap(r -> r.step(due.step()));
+  static NextDue of(StepDeadline due, CaseView view, String base, Instant now) {
+    Optional<ReviewStatus> review = view.assessment().review(due.review());
+    Optional<StepStatus> step = review.flatMap(r -> r.step(due.step()));
     return new NextDue(
         due.stepName(),
-        Deadline.owes(due, step.map(s -> s.step().owner().name()).orElse(due.owesName())),
-        Deadline.day(due),
+        DeadlineView.owes(due, step.map(s -> s.step().owner().name()).orElse(due.owesName())),
+        DeadlineView.day(due),
         due.dayOf(now).orElse(""),
         Badge.of(due, now),
         ReasonView.of(due.rule()),
@@ -85,12 +85,12 @@ public record NextDue(
   }
 
   /** Returns the names of the unfinished prerequisites. The steps page gives the full reasons. */
-  private static List<String> waitsFor(StepStanding step, ReviewStanding review) {
-    return step.state() != StepStanding.State.WAITS
+  private static List<String> waitsFor(StepStatus step, ReviewStatus review) {
+    return step.state() != StepStatus.State.WAITS
         ? List.of()
         : step.step()
             .guard()
-            .ways()
+            .prerequisites()
             .flatMap(first -> review.step(first.step()).stream())
             .filter(first -> !first.isDone())
             .map(first -> first.step().name())
@@ -99,8 +99,8 @@ public record NextDue(
   }
 
   private static String href(
-      ReviewStanding review, Due due, CaseView view, String base, Instant now) {
-    return new ToDos(review, view, CaseHead.steps(base, review.review()), now)
+      ReviewStatus review, StepDeadline due, CaseView view, String base, Instant now) {
+    return new ToDoListBuilder(review, view, CaseHeader.stepsUrl(base, review.review()), now)
         .at(due.step())
         .orElse("");
   }

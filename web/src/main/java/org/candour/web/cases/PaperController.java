@@ -15,18 +15,18 @@ import org.candour.casework.cases.PaperView;
 import org.candour.casework.request.Caller;
 import org.candour.edge.Heavy;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /** Shows a review's paper, compiled from the answers given. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/papers/{paper}")
 @Controller
 @RequestScoped
 public class PaperController {
-  private static final int NOT_FOR_THEM = Response.Status.FORBIDDEN.getStatusCode();
+  private static final int FORBIDDEN = Response.Status.FORBIDDEN.getStatusCode();
 
   @Inject Casework casework;
-  @Inject Pages pages;
+  @Inject PageResponses pages;
 
   @GET
   @Heavy
@@ -39,15 +39,14 @@ public class PaperController {
     PaperView view =
         casework
             .cases()
-            .paper(PageCallers.who(partnership, security), reference, review, paper)
+            .paper(PageCallerResolver.tenantUser(partnership, security), reference, review, paper)
             .orElseThrow(NotFoundException::new);
     Caller caller = view.view().caller();
     if (view.paper().isEmpty()) {
-      return CaseHead.declareFirst(caller, view.view(), null);
+      return CaseHeader.redirectToDeclarations(caller, view.view(), null);
     }
-    PaperPage shown = PaperPage.of(view, view.paper().get(), CaseHead.of(view.view(), "/papers"));
-    Page page = CaseHead.below(view.view(), shown.paper().name());
-    return pages.show(
-        shown.paper().restricted() ? NOT_FOR_THEM : 200, "cases/paper.vm", page, shown);
+    PaperPage shown = PaperPage.of(view, view.paper().get(), CaseHeader.of(view.view(), "/papers"));
+    Page page = CaseHeader.subpage(view.view(), shown.paper().name());
+    return pages.show(shown.paper().restricted() ? FORBIDDEN : 200, "cases/paper.vm", page, shown);
   }
 }

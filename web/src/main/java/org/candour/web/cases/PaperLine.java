@@ -1,9 +1,9 @@
 package org.candour.web.cases;
 
-import org.candour.engine.access.PaperStanding;
-import org.candour.web.shared.Addresses;
+import org.candour.engine.access.PaperStatus;
 import org.candour.web.shared.Badge;
 import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
 
 /**
  * Summary of a review's paper on a case page.
@@ -27,23 +27,23 @@ public record PaperLine(
     ReasonView rule) {
 
   /** Builds the line with a link below the given review URL. */
-  static PaperLine below(String review, PaperStanding its) {
-    return of(its, review + Addresses.of("papers", its.paper().id()));
+  static PaperLine below(String review, PaperStatus paperStatus) {
+    return of(paperStatus, review + Urls.of("papers", paperStatus.paper().id()));
   }
 
-  static PaperLine of(PaperStanding its, String href) {
-    boolean restricted = !its.against().isEmpty();
+  static PaperLine of(PaperStatus paperStatus, String href) {
+    boolean restricted = !paperStatus.against().isEmpty();
     return new PaperLine(
-        its.paper().name(),
+        paperStatus.paper().name(),
         restricted
             ? new Badge(Badge.Look.REST, "Restricted")
             : new Badge(Badge.Look.DONE, "You may see it"),
-        String.join("; ", its.drawnFrom()),
-        String.join("; ", its.seenBy()),
-        its.draftUntil().orElse(""),
+        String.join("; ", paperStatus.drawnFrom()),
+        String.join("; ", paperStatus.seenBy()),
+        paperStatus.draftUntil().orElse(""),
         href,
         restricted,
-        its.against().stream().flatMap(r -> r.remedy().stream()).findFirst().orElse(""),
-        ReasonView.of(its.paper().rule()));
+        paperStatus.against().stream().flatMap(r -> r.remedy().stream()).findFirst().orElse(""),
+        ReasonView.of(paperStatus.paper().rule()));
   }
 }

@@ -6,11 +6,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.cases.PaperView;
-import org.candour.engine.access.Drawn;
-import org.candour.engine.access.Merged;
-import org.candour.engine.access.PaperStanding;
+import org.candour.engine.access.MergedTable;
+import org.candour.engine.access.PaperSource;
+import org.candour.engine.access.PaperStatus;
 import org.candour.pathway.Paper;
-import org.candour.web.form.Line;
+import org.candour.web.form.AnswerLine;
 import org.candour.wording.FrameworkNames;
 
 /**
@@ -23,7 +23,7 @@ import org.candour.wording.FrameworkNames;
  * @param table the merged entries; empty otherwise
  */
 public record PaperPage(
-    CaseHead head,
+    CaseHeader head,
     PaperLine paper,
     String about,
     boolean partly,
@@ -32,7 +32,7 @@ public record PaperPage(
 
   /** The answers given at one step. */
   public record Answers(
-      String name, String from, String cameTo, List<Line> lines, List<Table> chronologies) {}
+      String name, String from, String cameTo, List<AnswerLine> lines, List<Table> chronologies) {}
 
   /**
    * A table of entries in order.
@@ -42,70 +42,88 @@ public record PaperPage(
    * @param empty the number of answers that contain no entries
    * @param given each agency's other answers, and the agencies that have not answered
    */
-  public record Table(List<String> heads, List<List<String>> rows, int empty, List<Line> given) {}
+  public record Table(
+      List<String> heads, List<List<String>> rows, int empty, List<AnswerLine> given) {}
 
-  static PaperPage of(PaperView view, PaperStanding its, CaseHead head) {
+  static PaperPage of(PaperView view, PaperStatus paperStatus, CaseHeader head) {
     CaseView whole = view.view();
     return new PaperPage(
         head,
-        PaperLine.of(its, ""),
-        about(whole, its),
+        PaperLine.of(paperStatus, ""),
+        about(whole, paperStatus),
         view.partly(),
         view.merged().isPresent()
             ? List.of()
-            : view.drawn().stream().map(one -> answers(one, whole)).toList(),
-        view.merged().stream().map(merged -> table(merged, view, its)).toList());
+            : view.drawn().stream().map(paperSource -> answers(paperSource, whole)).toList(),
+        view.merged().stream().map(merged -> table(merged, view, paperStatus)).toList());
   }
 
-  private static String about(CaseView view, PaperStanding its) {
-    return view.assessment().review(its.review()).map(review -> review.type().name()).orElse("");
+  private static String about(CaseView view, PaperStatus paperStatus) {
+    return view.assessment()
+        .review(paperStatus.review())
+        .map(review -> review.type().name())
+        .orElse("");
   }
 
-  private static Answers answers(Drawn one, CaseView view) {
-    List<Line> lines = one.lines().stream().map(l -> new Line(l.label(), l.words())).toList();
+  private static Answers answers(PaperSource paperSource, CaseView view) {
+    List<AnswerLine> lines =
+        paperSource.lines().stream().map(l -> new AnswerLine(l.label(), l.words())).toList();
     return new Answers(
-        one.step().equals(Paper.REFERRAL) ? "The referral" : one.stepName(),
-        from(one, view),
-        one.cameTo().orElse(""),
+        paperSource.step().equals(Paper.REFERRAL) ? "The referral" : paperSource.stepName(),
+        from(paperSource, view),
+        paperSource.cameTo().orElse(""),
         lines,
-        one.lines().stream()
+        paperSource.lines().stream()
             .flatMap(line -> line.entries().stream())
             .map(PaperPage::table)
             .toList());
   }
 
-  private static String from(Drawn one, CaseView view) {
-    return one.agency().map(id -> FrameworkNames.agency(view.framework(), id) + ", ").orElse("")
-        + one.happened().words();
+  private static String from(PaperSource paperSource, CaseView view) {
+    return paperSource
+            .agency()
+            .map(id -> FrameworkNames.agency(view.framework(), id) + ", ")
+            .orElse("")
+        + paperSource.happened().words();
   }
 
-  private static List<Line> given(PaperView paper, PaperStanding its) {
+  private static List<AnswerLine> given(PaperView paper, PaperStatus paperStatus) {
     CaseView view = paper.view();
-    Stream<Line> answered = paper.drawn().stream().map(one -> new Line(from(one, view), said(one)));
-    Stream<Line> waited =
-        its.paper().drawnFrom().stream()
-            .flatMap(id -> view.assessment().review(its.review()).flatMap(r -> r.step(id)).stream())
+    Stream<AnswerLine> answered =
+        paper.drawn().stream()
+            .map(paperSource -> new AnswerLine(from(paperSource, view), summarise(paperSource)));
+    Stream<AnswerLine> waited =
+        paperStatus.paper().drawnFrom().stream()
+            .flatMap(
+                id ->
+                    view
+                        .assessment()
+                        .review(paperStatus.review())
+                        .flatMap(r -> r.step(id))
+                        .stream())
             .flatMap(step -> AgencyAnswers.waiting(step, view.framework()))
-            .map(agency -> new Line(agency, "No answer yet"));
+            .map(agency -> new AnswerLine(agency, "No answer yet"));
     return Stream.concat(answered, waited).toList();
   }
 
-  private static String said(Drawn one) {
-    Stream<String> lines = one.lines().stream().map(line -> line.label() + " " + line.words());
-    String all = Stream.concat(one.cameTo().stream(), lines).collect(Collectors.joining(". "));
+  private static String summarise(PaperSource paperSource) {
+    Stream<String> lines =
+        paperSource.lines().stream().map(line -> line.label() + " " + line.words());
+    String all =
+        Stream.concat(paperSource.cameTo().stream(), lines).collect(Collectors.joining(". "));
     return all.isEmpty() ? "Answered" : all;
   }
 
   /** Builds the merged table, with an agency column after the date. */
-  private static Table table(Merged merged, PaperView paper, PaperStanding its) {
+  private static Table table(MergedTable merged, PaperView paper, PaperStatus paperStatus) {
     CaseView view = paper.view();
     int at = merged.by() + 1;
     return new Table(
-        with(merged.columns(), at, "Agency"),
+        insertCell(merged.columns(), at, "Agency"),
         merged.lines().stream()
             .map(
                 line ->
-                    with(
+                    insertCell(
                         line.cells(),
                         at,
                         line.agency()
@@ -113,20 +131,20 @@ public record PaperPage(
                             .orElse("")))
             .toList(),
         merged.empty(),
-        given(paper, its));
+        given(paper, paperStatus));
   }
 
-  private static Table table(Merged chronology) {
+  private static Table table(MergedTable chronology) {
     return new Table(
         chronology.columns(),
-        chronology.lines().stream().map(Merged.Line::cells).toList(),
+        chronology.lines().stream().map(MergedTable.Line::cells).toList(),
         0,
         List.of());
   }
 
-  private static List<String> with(List<String> cells, int at, String one) {
+  private static List<String> insertCell(List<String> cells, int at, String cell) {
     List<String> all = new ArrayList<>(cells);
-    all.add(at, one);
+    all.add(at, cell);
     return all;
   }
 }

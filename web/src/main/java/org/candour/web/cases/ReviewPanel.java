@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.Closed;
-import org.candour.engine.progress.Due;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
-import org.candour.journal.Happening.GoesByVersion;
+import org.candour.engine.progress.ReviewEnding;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.journal.JournalEvent.GoesByVersion;
 import org.candour.pathway.Owner;
-import org.candour.time.Civil;
-import org.candour.web.shared.Addresses;
+import org.candour.time.LondonTime;
 import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
 import org.candour.wording.FrameworkNames;
 
 /**
@@ -33,10 +33,10 @@ public record ReviewPanel(
     String opened,
     String agency,
     boolean whole,
-    List<Deadline> deadlines,
-    List<Deadline> met,
+    List<DeadlineView> deadlines,
+    List<DeadlineView> met,
     List<ToDo> todo,
-    List<Waiting> waiting,
+    List<BlockedStepView> waiting,
     List<Finished> finished,
     List<AgencyAnswers> returns,
     String ended,
@@ -46,8 +46,8 @@ public record ReviewPanel(
   /** A completed step and its date, or the reason why it counts as answered without a response. */
   public record Finished(String name, String outcome, String when) {}
 
-  static ReviewPanel of(ReviewStanding review, CaseView view, String base, Instant now) {
-    String here = base + Addresses.of("reviews", review.review());
+  static ReviewPanel of(ReviewStatus review, CaseView view, String base, Instant now) {
+    String here = base + Urls.of("reviews", review.review());
     return new ReviewPanel(
         review.type().isOfCase() ? "case" : review.review(),
         review.type().name(),
@@ -55,10 +55,10 @@ public record ReviewPanel(
         review.opened().words(),
         review.agency().isEmpty() ? "" : FrameworkNames.agency(view.framework(), review.agency()),
         view.reads(review.review()),
-        deadlines(review, now, Due::isOpen),
+        deadlines(review, now, StepDeadline::isOpen),
         deadlines(review, now, d -> !d.isOpen()),
-        new ToDos(review, view, CaseHead.steps(base, review.review()), now).list(),
-        Waiting.of(review),
+        new ToDoListBuilder(review, view, CaseHeader.stepsUrl(base, review.review()), now).list(),
+        BlockedStepView.of(review),
         finished(review),
         view.reads(review.review()) ? returns(review, view, here) : List.of(),
         review
@@ -74,25 +74,26 @@ public record ReviewPanel(
   }
 
   /** Whether any of its steps applies in this case. */
-  boolean isAskedFor() {
+  boolean hasApplicableSteps() {
     return !(todo.isEmpty() && waiting.isEmpty() && finished.isEmpty());
   }
 
   /** Describes the framework version in use and, if the review was migrated, since when. */
-  private static String basis(ReviewStanding review, CaseView view) {
+  private static String basis(ReviewStatus review, CaseView view) {
     String since =
         view.history().stream()
             .filter(
                 entry ->
-                    entry.what() instanceof GoesByVersion it
-                        && (review.type().isOfCase() || it.reviews().contains(review.review())))
+                    entry.what() instanceof GoesByVersion version
+                        && (review.type().isOfCase()
+                            || version.reviews().contains(review.review())))
             .reduce((first, later) -> later)
-            .map(entry -> ", since " + Civil.words(entry.stamp().happened().day()))
+            .map(entry -> ", since " + LondonTime.format(entry.stamp().happened().day()))
             .orElse("");
     return view.framework().name() + ", version " + review.version() + " of its framework" + since;
   }
 
-  private static String done(Closed last) {
+  private static String done(ReviewEnding last) {
     return "Everything in this review is done. The last was “"
         + last.by().name()
         + "”, on "
@@ -100,7 +101,7 @@ public record ReviewPanel(
         + ". If something more comes up, the review goes on.";
   }
 
-  private static String ended(Closed closed) {
+  private static String ended(ReviewEnding closed) {
     return "This review ended on "
         + closed.when().words()
         + " with “"
@@ -110,19 +111,19 @@ public record ReviewPanel(
         + ").";
   }
 
-  private static List<Deadline> deadlines(
-      ReviewStanding review, Instant now, Predicate<Due> which) {
-    return Deadline.together(
+  private static List<DeadlineView> deadlines(
+      ReviewStatus review, Instant now, Predicate<StepDeadline> which) {
+    return DeadlineView.merge(
         review.due().stream()
             .filter(which)
-            .sorted(Due.SOONEST)
-            .map(d -> Deadline.of(d, now))
+            .sorted(StepDeadline.SOONEST)
+            .map(d -> DeadlineView.of(d, now))
             .toList());
   }
 
-  private static List<Finished> finished(ReviewStanding review) {
+  private static List<Finished> finished(ReviewStatus review) {
     return review.steps().stream()
-        .filter(s -> s.state() == StepStanding.State.MET)
+        .filter(s -> s.state() == StepStatus.State.MET)
         .map(
             s ->
                 new Finished(
@@ -140,7 +141,7 @@ public record ReviewPanel(
    * Returns the answers of the involved agencies, and of all agencies for steps that have been put
    * to all.
    */
-  private static List<AgencyAnswers> returns(ReviewStanding review, CaseView view, String here) {
+  private static List<AgencyAnswers> returns(ReviewStatus review, CaseView view, String here) {
     Stream<AgencyAnswers> involved =
         review.steps().stream()
             .filter(s -> s.step().owner() instanceof Owner.EachInvolvedAgency)
@@ -149,8 +150,7 @@ public record ReviewPanel(
     Stream<AgencyAnswers> every =
         review.steps().stream()
             .filter(s -> s.step().owner() instanceof Owner.EveryAgency)
-            .filter(
-                s -> s.state() == StepStanding.State.OPEN || s.state() == StepStanding.State.MET)
+            .filter(s -> s.state() == StepStatus.State.OPEN || s.state() == StepStatus.State.MET)
             .map(s -> AgencyAnswers.ofEvery(s, view.framework()));
     return Stream.concat(involved, every).toList();
   }

@@ -18,7 +18,7 @@ import org.candour.web.shared.ReasonView;
  * @param unseen the reasons why some entries are withheld from the user for now
  */
 public record StepsPage(
-    CaseHead head,
+    CaseHeader head,
     List<ReasonView> findings,
     List<Recorded> recorded,
     List<ReviewPanel> reviews,
@@ -39,10 +39,10 @@ public record StepsPage(
                     .add("“" + due.name() + "”"));
     return left.entrySet().stream()
         .map(
-            its ->
-                Sentence.and(its.getValue().stream().distinct().toList())
+            entry ->
+                Sentence.and(entry.getValue().stream().distinct().toList())
                     + ": "
-                    + its.getKey()
+                    + entry.getKey()
                     + ".")
         .toList();
   }

@@ -4,28 +4,29 @@ import java.util.List;
 import java.util.Locale;
 import org.candour.criteria.Answer;
 import org.candour.criteria.Finding;
-import org.candour.engine.progress.ReviewStanding.TestReport;
-import org.candour.pathway.CriteriaTest.Strength;
+import org.candour.engine.progress.ReviewStatus.TestReport;
+import org.candour.pathway.WeightedCriterion.Strength;
 
 /**
  * View model of a review type's test and its sub-conditions. The result is informative and decides
  * nothing.
  */
-public record TestView(String name, String strength, String rule, String cites, Limb whole) {
+public record TestView(
+    String name, String strength, String rule, String cites, SubCondition whole) {
 
   /** A sub-condition with its answer and its own sub-conditions. */
-  public record Limb(String says, String answer, String look, List<Limb> parts) {
-    static Limb of(Finding finding) {
-      return new Limb(
+  public record SubCondition(String says, String answer, String look, List<SubCondition> parts) {
+    static SubCondition of(Finding finding) {
+      return new SubCondition(
           finding.says(),
-          words(finding.answer()),
+          label(finding.answer()),
           finding.answer().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-          finding.parts().stream().map(Limb::of).toList());
+          finding.parts().stream().map(SubCondition::of).toList());
     }
   }
 
   /** Returns the display text of an answer. */
-  public static String words(Answer answer) {
+  public static String label(Answer answer) {
     return switch (answer) {
       case YES -> "Yes";
       case NO -> "No";
@@ -36,13 +37,13 @@ public record TestView(String name, String strength, String rule, String cites, 
   static TestView of(TestReport report) {
     return new TestView(
         report.test().name(),
-        words(report.test().strength()),
+        label(report.test().strength()),
         report.test().rule().id().value(),
         report.test().rule().cites().words(),
-        Limb.of(report.finding()));
+        SubCondition.of(report.finding()));
   }
 
-  private static String words(Strength strength) {
+  private static String label(Strength strength) {
     return switch (strength) {
       case MUST_MEET -> "Has to be met";
       case MUST_WEIGH -> "Has to be weighed";

@@ -16,12 +16,12 @@ public record TimelineBar(
     int dueX,
     int middle) {
   private static final int HEIGHT = 18;
-  private static final int LETTERS = 38;
+  private static final int MAX_LINE_LENGTH = 38;
   private static final int LINE = 18;
 
   public record Label(int y, String text) {}
 
-  static TimelineBar of(Milestone m, Scale scale, int top, LocalDate today) {
+  static TimelineBar of(Milestone m, TimelineScale scale, int top, LocalDate today) {
     LocalDate due = m.due().orElse(today);
     LocalDate from = m.opens().or(m::from).orElse(due);
     LocalDate to =
@@ -47,7 +47,7 @@ public record TimelineBar(
     List<Label> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
     for (String word : text.split(" ", -1)) {
-      if (line.length() > 0 && line.length() + 1 + word.length() > LETTERS) {
+      if (line.length() > 0 && line.length() + 1 + word.length() > MAX_LINE_LENGTH) {
         lines.add(new Label(y + lines.size() * LINE, line.toString()));
         line.setLength(0);
       }

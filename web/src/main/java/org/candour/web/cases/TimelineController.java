@@ -12,16 +12,16 @@ import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.ReadKind;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /** Shows a case's deadlines as a chart and as a table. */
 @Path("p/{partnership}/cases/{reference}/timeline")
 @Controller
 @RequestScoped
 public class TimelineController {
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @GET
   public Response show(
@@ -31,11 +31,11 @@ public class TimelineController {
     CaseView view = callers.openCase(partnership, reference, ReadKind.TIMELINE, security);
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
-      return CaseHead.declareFirst(caller, view, null);
+      return CaseHeader.redirectToDeclarations(caller, view, null);
     }
     return pages.show(
         "cases/timeline.vm",
-        CaseHead.below(view, view.title() + ": timeline"),
-        TimelinePage.of(view, CaseHead.of(view, "/timeline")));
+        CaseHeader.subpage(view, view.title() + ": timeline"),
+        TimelinePage.of(view, CaseHeader.of(view, "/timeline")));
   }
 }

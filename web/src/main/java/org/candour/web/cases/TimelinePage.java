@@ -6,25 +6,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.Due;
-import org.candour.time.Civil;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.time.LondonTime;
 import org.candour.time.WorkingCalendar;
 import org.candour.web.shared.Badge;
 
 /** View model of a case's deadlines, as a chart and as a table. */
 public record TimelinePage(
-    CaseHead head, String summary, boolean drawn, Picture picture, List<Row> rows) {
+    CaseHeader head, String summary, boolean drawn, TimelineChart picture, List<Row> rows) {
   public record Row(String name, String owes, Badge badge, String due, String from, String met) {}
 
-  static TimelinePage of(CaseView view, CaseHead head) {
+  static TimelinePage of(CaseView view, CaseHeader head) {
     Instant now = view.assessment().about();
     List<Milestone> all = milestones(view, now);
-    List<Milestone> dated = all.stream().filter(Milestone::dated).toList();
+    List<Milestone> dated = all.stream().filter(Milestone::hasDueDate).toList();
     return new TimelinePage(
         head,
         summary(all),
         !dated.isEmpty(),
-        Picture.of(dated, Civil.dayOf(now), calendar(view)),
+        TimelineChart.of(dated, LondonTime.dayOf(now), calendar(view)),
         all.stream().map(TimelinePage::row).toList());
   }
 
@@ -39,7 +39,7 @@ public record TimelinePage(
   private static Optional<WorkingCalendar> calendar(CaseView view) {
     return view.assessment().all().stream()
         .flatMap(r -> r.due().stream())
-        .map(Due::reckoning)
+        .map(StepDeadline::reckoning)
         .flatMap(Optional::stream)
         .map(r -> r.calendar())
         .findFirst();
@@ -50,13 +50,13 @@ public record TimelinePage(
         m.name(),
         m.owes(),
         m.badge(),
-        words(m.due(), "No date yet") + m.closed().map(why -> " (" + why + ")").orElse(""),
-        words(m.from(), "Not yet"),
-        words(m.met(), "Not yet"));
+        formatDay(m.due(), "No date yet") + m.closed().map(why -> " (" + why + ")").orElse(""),
+        formatDay(m.from(), "Not yet"),
+        formatDay(m.met(), "Not yet"));
   }
 
-  private static String words(Optional<LocalDate> day, String otherwise) {
-    return day.map(Civil::words).orElse(otherwise);
+  private static String formatDay(Optional<LocalDate> day, String otherwise) {
+    return day.map(LondonTime::format).orElse(otherwise);
   }
 
   private static String summary(List<Milestone> all) {

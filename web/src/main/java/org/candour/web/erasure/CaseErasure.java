@@ -9,13 +9,13 @@ import org.candour.casework.cases.CaseView;
 import org.candour.casework.request.Caller;
 import org.candour.criteria.Value;
 import org.candour.journal.AttachedFile;
-import org.candour.journal.Entry;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.cases.Erasable;
+import org.candour.journal.JournalEntry;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.erasure.ErasureForm.Answer;
-import org.candour.web.form.Line;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.Addresses;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.FormData;
+import org.candour.web.shared.Urls;
 
 /** Determines which answers of a case can be erased, and builds the erasure form. */
 record CaseErasure(CaseView view, Caller caller) {
@@ -23,38 +23,38 @@ record CaseErasure(CaseView view, Caller caller) {
    * The fields that are specific to their entry, so that the same field in another entry is
    * unrelated.
    */
-  private static final Set<String> OF_THE_ENTRY = Set.of("reason", AttachedFile.NAME);
+  private static final Set<String> ENTRY_SPECIFIC_FIELDS = Set.of("reason", AttachedFile.NAME);
 
   /**
    * Returns the form, or empty if the entry does not exist or has nothing that the caller may
    * erase.
    */
-  Optional<ErasureForm> form(long place, Submitted said) {
+  Optional<ErasureForm> form(long place, FormData formData) {
     return view.history().stream()
         .filter(e -> e.place() == place)
-        .filter(e -> Erasable.by(caller, e))
-        .map(e -> new ErasureForm(ground(e), all(e), said))
+        .filter(e -> EntryErasurePolicy.canErase(caller, e))
+        .map(e -> new ErasureForm(erasureContext(e), all(e), formData))
         .findFirst();
   }
 
-  private ErasureForm.Ground ground(Entry entry) {
-    String base = CaseHead.address(caller, view.reference());
-    return new ErasureForm.Ground(
-        CaseHead.name(view),
+  private ErasureForm.Subject erasureContext(JournalEntry entry) {
+    String base = CaseHeader.url(caller, view.reference());
+    return new ErasureForm.Subject(
+        CaseHeader.name(view),
         entry.place(),
         view.words().title(entry),
         "Entry " + entry.place() + ", " + entry.stamp().happened().words(),
         "The case goes on as if the answer were not known: dates that were counted from it may go,"
             + " and what was decided stays decided.",
         "If an answer is only wrong, correct it instead.",
-        base + Addresses.of("history", Long.toString(entry.place()), "erase"),
+        base + Urls.of("history", Long.toString(entry.place()), "erase"),
         base + "/history",
         view.tag());
   }
 
-  private Stream<Answer> answers(Entry of) {
+  private Stream<Answer> answers(JournalEntry of) {
     return view.words().fields(of).stream()
-        .filter(f -> Erasable.is(of.what().answers().get(f.id())))
+        .filter(f -> EntryErasurePolicy.isErasable(of.what().answers().get(f.id())))
         .filter(f -> !f.id().equals(AttachedFile.HASH)) // The hash is erased with its file.
         .map(
             f ->
@@ -62,17 +62,18 @@ record CaseErasure(CaseView view, Caller caller) {
                     of.place(),
                     f.id(),
                     f.label(),
-                    Line.words(f, of.what().answers().getOrDefault(f.id(), new Value.Nil()))));
+                    AnswerLine.format(
+                        f, of.what().answers().getOrDefault(f.id(), new Value.Nil()))));
   }
 
-  private List<Answer> all(Entry entry) {
+  private List<Answer> all(JournalEntry entry) {
     List<Answer> here = answers(entry).toList();
     Set<String> fields = here.stream().map(Answer::field).collect(Collectors.toSet());
     Stream<Answer> elsewhere =
         view.history().stream()
             .filter(e -> e.place() != entry.place())
             .flatMap(this::answers)
-            .filter(a -> fields.contains(a.field()) && !OF_THE_ENTRY.contains(a.field()));
+            .filter(a -> fields.contains(a.field()) && !ENTRY_SPECIFIC_FIELDS.contains(a.field()));
     return Stream.concat(here.stream(), elsewhere).toList();
   }
 }

@@ -16,17 +16,17 @@ import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.erasure.ErasureScope;
-import org.candour.edge.AtMost;
-import org.candour.web.cases.CaseHead;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.erasure.ErasureForm.NextPage;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /**
  * Permanently erases answers of one case entry, after the user has chosen them, given a reason and
@@ -37,8 +37,8 @@ import org.candour.web.shared.SentForm;
 @RequestScoped
 public class ErasureController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -53,7 +53,7 @@ public class ErasureController {
   public Response form(@Context SecurityContext security) {
     CaseView view = open(security);
     return new CaseErasure(view, view.caller())
-        .form(place, Submitted.nothing())
+        .form(place, FormData.empty())
         .map(form -> show(NextPage.first(), view, form))
         .orElseGet(
             () ->
@@ -63,12 +63,12 @@ public class ErasureController {
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     CaseView view = open(security);
-    Submitted said = new Submitted(sent);
-    ErasureForm form = form(view, said);
+    FormData formData = new FormData(sent);
+    ErasureForm form = form(view, formData);
     Optional<NextPage> next = form.next();
     if (next.isPresent()) {
       return show(next.get(), view, form);
@@ -76,11 +76,17 @@ public class ErasureController {
     return OutcomePage.of(
         casework
             .cases()
-            .on(view.caller().who(), reference, form.command(), TermsFields.terms(said)),
-        done -> Pages.goTo(CaseHead.address(view.caller(), reference) + "/history", Done.ERASED),
+            .execute(
+                view.caller().who(),
+                reference,
+                form.command(),
+                CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                CaseHeader.url(view.caller(), reference) + "/history", FlashMessage.ERASED),
         (status, reasons) -> {
           CaseView now = open(security);
-          return show(NextPage.against(status, reasons), now, form(now, said));
+          return show(NextPage.refused(status, reasons), now, form(now, formData));
         });
   }
 
@@ -88,7 +94,7 @@ public class ErasureController {
     return pages.show(
         next.status(),
         next.template(),
-        CaseHead.below(view, "Erase answers").failing(!next.wrong().isEmpty()),
+        CaseHeader.subpage(view, "Erase answers").failing(!next.wrong().isEmpty()),
         form.page(
             next,
             command ->
@@ -97,9 +103,9 @@ public class ErasureController {
                     .preview(view.caller().who(), new ErasureScope.Case(reference), command)));
   }
 
-  private ErasureForm form(CaseView view, Submitted said) {
+  private ErasureForm form(CaseView view, FormData formData) {
     return new CaseErasure(view, view.caller())
-        .form(place, said)
+        .form(place, formData)
         .orElseThrow(NotFoundException::new);
   }
 

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.candour.casework.command.Command;
 import org.candour.casework.erasure.ErasureImpact;
 import org.candour.rule.Reason;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.FormStage;
-import org.candour.web.form.Line;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
 
 /**
  * The answers to erase and the reason. It also offers other entries' answers to the same questions,
@@ -22,7 +22,7 @@ import org.candour.web.form.TermsFields;
  *
  * @param all the erasable answers, those of the entry itself first
  */
-public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
+public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
   private static final String VALUE = "value";
   private static final String REASON = "reason";
   private static final String SURE = "sure";
@@ -42,7 +42,7 @@ public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
    * @param instead what to do if an answer is merely wrong
    * @param tag the version that the user saw, for optimistic locking; empty if not needed
    */
-  public record Ground(
+  public record Subject(
       String of,
       long place,
       String entry,
@@ -71,26 +71,28 @@ public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
     }
 
     /** Returns the first page with the engine's refusal reasons. */
-    public static NextPage against(int status, List<Reason> reasons) {
-      return new NextPage(status, CHOOSE, reasons.stream().map(ErasureForm::wrong).toList());
+    public static NextPage refused(int status, List<Reason> reasons) {
+      return new NextPage(status, CHOOSE, reasons.stream().map(ErasureForm::errors).toList());
     }
   }
 
   private static final int OK = 200;
-  private static final int NOT_SO = 422;
+  private static final int UNPROCESSABLE = 422;
   private static final String CHOOSE = "erasure/choose.vm";
   private static final String CHECK = "erasure/check.vm";
 
   /** Returns the page to show next, or empty if the erasure should now be executed. */
   public Optional<NextPage> next() {
-    List<FieldError> wrong = wrong();
+    List<FieldError> wrong = errors();
     FormStage stage = FormStage.of(said, wrong);
     if (stage != FormStage.SEND) {
       String template = stage == FormStage.CHECK ? CHECK : CHOOSE;
-      return Optional.of(new NextPage(wrong.isEmpty() ? OK : NOT_SO, template, wrong));
+      return Optional.of(new NextPage(wrong.isEmpty() ? OK : UNPROCESSABLE, template, wrong));
     }
-    List<FieldError> unsure = unsure();
-    return unsure.isEmpty() ? Optional.empty() : Optional.of(new NextPage(NOT_SO, CHECK, unsure));
+    List<FieldError> unsure = confirmationErrors();
+    return unsure.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new NextPage(UNPROCESSABLE, CHECK, unsure));
   }
 
   private List<Answer> chosen() {
@@ -110,11 +112,11 @@ public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
         ground,
         picks(chosen, true),
         picks(chosen, false),
-        chosen().stream().map(a -> new Line(label(a), a.words())).toList(),
+        chosen().stream().map(a -> new AnswerLine(label(a), a.words())).toList(),
         impact,
         said.text(REASON),
         said.carried().stream().filter(c -> !c.name().equals(SURE)).toList(),
-        TermsFields.of(said, false, ground.tag(), wrong),
+        CommandOptionFields.of(said, false, ground.tag(), wrong),
         ErrorSummary.of(wrong));
   }
 
@@ -130,7 +132,7 @@ public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
         + (answer.place() == ground.place() ? "" : ", in entry " + answer.place());
   }
 
-  private List<FieldError> wrong() {
+  private List<FieldError> errors() {
     Stream<FieldError> none =
         chosen().isEmpty()
             ? Stream.of(FieldError.input(VALUE, "Choose at least one answer to erase"))
@@ -139,19 +141,19 @@ public record ErasureForm(Ground ground, List<Answer> all, Submitted said) {
     Stream<FieldError> unsaid =
         reason.isEmpty()
             ? Stream.of(FieldError.input(REASON, "Enter the reason, and who asked for it"))
-            : TermsFields.overlong(REASON, said).stream();
+            : CommandOptionFields.checkLength(REASON, said).stream();
     return Stream.concat(none, unsaid).toList();
   }
 
   /** Returns an error unless the user has confirmed the erasure. */
-  private List<FieldError> unsure() {
+  private List<FieldError> confirmationErrors() {
     return said.is(SURE, "yes")
         ? List.of()
         : List.of(FieldError.input(SURE, "Confirm that the answers are to be erased for good"));
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  private static FieldError wrong(Reason reason) {
+  private static FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(
         reason, field.equals("values") ? VALUE : field.equals(REASON) ? REASON : "");

@@ -1,10 +1,10 @@
 package org.candour.web.erasure;
 
 import java.util.List;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.Line;
-import org.candour.web.form.Submitted.Carried;
-import org.candour.web.form.TermsFields;
+import org.candour.web.form.FormData.HiddenField;
 
 /**
  * View model of the erasure form and its confirmation page.
@@ -14,14 +14,14 @@ import org.candour.web.form.TermsFields;
  * @param chosen the selected answers, for checking
  */
 public record ErasurePage(
-    ErasureForm.Ground ground,
+    ErasureForm.Subject ground,
     List<Pick> picks,
     List<Pick> elsewhere,
-    List<Line> chosen,
+    List<AnswerLine> chosen,
     ImpactSummary impact,
     String reason,
-    List<Carried> carried,
-    TermsFields manner,
+    List<HiddenField> carried,
+    CommandOptionFields manner,
     ErrorSummary wrong) {
   /** A selectable answer. */
   public record Pick(String value, String label, String answer, boolean checked) {}

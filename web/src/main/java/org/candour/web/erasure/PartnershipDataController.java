@@ -14,12 +14,12 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.erasure.ErasureScope;
-import org.candour.edge.AtMost;
-import org.candour.web.form.Submitted;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.form.FormData;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PartnershipDataController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -43,17 +43,17 @@ public class PartnershipDataController {
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response submit(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
-    return form(security).submit(new Submitted(fields));
+    return form(security).submit(new FormData(fields));
   }
 
   private StoredDataForm form(SecurityContext security) {
     return new StoredDataForm(
         casework.erasure(),
         pages,
-        callers.enter(partnership, security),
+        callers.requireCaller(partnership, security),
         new ErasureScope.Partnership());
   }
 }

@@ -13,23 +13,23 @@ import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.erasure.ErasureService;
 import org.candour.casework.erasure.StoredData;
 import org.candour.casework.request.Caller;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.FormStage;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Addresses;
-import org.candour.web.shared.Done;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of erasing stored data in any scope: choose, check the impact, confirm. */
 public record StoredDataForm(
-    ErasureService erasure, Pages pages, Caller caller, ErasureScope scope) {
+    ErasureService erasure, PageResponses pages, Caller caller, ErasureScope scope) {
   private static final String ITEMS = "items";
   private static final String REASON = "reason";
   private static final String SURE = "sure";
@@ -44,15 +44,15 @@ public record StoredDataForm(
   private static String recordUrl(Caller caller, ErasureScope scope) {
     String partnership = caller.who().partnership().value();
     if (scope instanceof ErasureScope.Meeting meeting) {
-      return Addresses.of("p", partnership, "meetings", meeting.body(), meeting.meeting());
+      return Urls.of("p", partnership, "meetings", meeting.body(), meeting.meeting());
     }
     return scope instanceof ErasureScope.Case record
-        ? Addresses.of("p", partnership, "cases", record.reference())
-        : Addresses.of("p", partnership, "retention");
+        ? Urls.of("p", partnership, "cases", record.reference())
+        : Urls.of("p", partnership, "retention");
   }
 
   Response show(@Nullable String done) {
-    return choose(OK, load(), Submitted.nothing(), List.of(), Done.words(done));
+    return choose(OK, load(), FormData.empty(), List.of(), FlashMessage.textFor(done));
   }
 
   /** The form for one journal entry whose answers the caller cannot read. */
@@ -63,10 +63,10 @@ public record StoredDataForm(
     if (items.isEmpty()) {
       throw new NotFoundException();
     }
-    return choose(OK, new StoredData(all.title(), items), Submitted.nothing(), List.of(), "");
+    return choose(OK, new StoredData(all.title(), items), FormData.empty(), List.of(), "");
   }
 
-  Response submit(Submitted form) {
+  Response submit(FormData form) {
     StoredData data = load();
     List<FieldError> errors = validate(data, form);
     FormStage stage = FormStage.of(form, errors);
@@ -85,8 +85,8 @@ public record StoredDataForm(
     }
     Command.EraseItems command = new Command.EraseItems(selected(form), form.text(REASON));
     return OutcomePage.of(
-        erasure.erase(caller.who(), scope, command, TermsFields.terms(form)),
-        remaining -> Pages.goTo(url(caller, scope), Done.ITEMS_ERASED),
+        erasure.erase(caller.who(), scope, command, CommandOptionFields.options(form)),
+        remaining -> PageResponses.redirectTo(url(caller, scope), FlashMessage.ITEMS_ERASED),
         (status, reasons) ->
             choose(
                 status,
@@ -96,7 +96,7 @@ public record StoredDataForm(
                 ""));
   }
 
-  private static List<FieldError> validate(StoredData data, Submitted form) {
+  private static List<FieldError> validate(StoredData data, FormData form) {
     List<FieldError> errors = new ArrayList<>();
     Set<String> selected = selected(form);
     if (selected.isEmpty()) {
@@ -109,11 +109,11 @@ public record StoredDataForm(
     if (form.text(REASON).isEmpty()) {
       errors.add(FieldError.input(REASON, "Enter the reason, and who asked for it"));
     }
-    errors.addAll(TermsFields.overlong(REASON, form));
+    errors.addAll(CommandOptionFields.checkLength(REASON, form));
     return errors;
   }
 
-  private static Set<String> selected(Submitted form) {
+  private static Set<String> selected(FormData form) {
     return Set.copyOf(form.all(ITEMS));
   }
 
@@ -122,15 +122,15 @@ public record StoredDataForm(
   }
 
   private Response choose(
-      int status, StoredData data, Submitted form, List<FieldError> errors, String done) {
+      int status, StoredData data, FormData form, List<FieldError> errors, String done) {
     return pages.show(
         status,
         "erasure/stored.vm",
-        layout("Erase stored data", data, errors).saying(done),
+        layout("Erase stored data", data, errors).withBanner(done),
         page(data, form, ImpactSummary.NONE, errors));
   }
 
-  private Response confirm(int status, StoredData data, Submitted form, List<FieldError> errors) {
+  private Response confirm(int status, StoredData data, FormData form, List<FieldError> errors) {
     Set<String> selected = selected(form);
     ErasureImpact impact =
         erasure.preview(caller.who(), scope, selected).orElseThrow(NotFoundException::new);
@@ -149,12 +149,12 @@ public record StoredDataForm(
     String parent =
         scope instanceof ErasureScope.Partnership ? "Records past their time" : data.title();
     return Page.of(caller, MenuSection.CASES, title)
-        .under(Link.to(parent, recordUrl(caller, scope)))
+        .withBreadcrumbs(Link.to(parent, recordUrl(caller, scope)))
         .failing(!errors.isEmpty());
   }
 
   private StoredDataPage page(
-      StoredData data, Submitted form, ImpactSummary impact, List<FieldError> errors) {
+      StoredData data, FormData form, ImpactSummary impact, List<FieldError> errors) {
     Set<String> selected = selected(form);
     List<StoredDataPage.Choice> choices =
         data.items().stream()

@@ -15,10 +15,10 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.IOException;
 import java.io.InputStream;
-import org.candour.casework.files.Attachments;
-import org.candour.casework.files.Where;
-import org.candour.edge.FileAnswer;
-import org.candour.web.shared.PageCallers;
+import org.candour.casework.files.AttachmentService;
+import org.candour.casework.files.AttachmentTarget;
+import org.candour.edge.FileDownloadResponse;
+import org.candour.web.shared.PageCallerResolver;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/files")
 @RequestScoped
 public class CaseFileTransfer {
-  @Inject Attachments attachments;
-  @Inject SentFiles sent;
+  @Inject AttachmentService attachments;
+  @Inject FileUploadHandler sent;
 
   /** Attaches the uploaded files to the case or to one of its steps or actions. */
   @POST
@@ -39,20 +39,26 @@ public class CaseFileTransfer {
       InputStream form,
       @Context SecurityContext security)
       throws IOException {
-    return sent.take(
-        PageCallers.who(partnership, security), type, form, to -> Places.where(reference, to));
+    return sent.handle(
+        PageCallerResolver.tenantUser(partnership, security),
+        type,
+        form,
+        to -> AttachmentTargetOptions.parse(reference, to));
   }
 
   @GET
   @Path("{file}")
-  public Response one(
+  public Response download(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @PathParam("file") String file,
       @Context SecurityContext security) {
     return attachments
-        .open(PageCallers.who(partnership, security), new Where.InCase(reference), file)
-        .map(FileAnswer::of)
+        .open(
+            PageCallerResolver.tenantUser(partnership, security),
+            new AttachmentTarget.InCase(reference),
+            file)
+        .map(FileDownloadResponse::of)
         .orElseThrow(NotFoundException::new);
   }
 }

@@ -12,12 +12,12 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.files.AttachmentService;
+import org.candour.casework.files.AttachmentTarget;
 import org.candour.casework.files.FilesView;
-import org.candour.casework.files.Where;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the files of a case. */
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class CaseFilesController {
-  @Inject Attachments attachments;
-  @Inject Pages pages;
+  @Inject AttachmentService attachments;
+  @Inject PageResponses pages;
 
   /**
    * Shows the files. {@code to} preselects what the next upload belongs to, and {@code replaces}
@@ -42,15 +42,17 @@ public class CaseFilesController {
       @Context SecurityContext security) {
     FilesView view =
         attachments
-            .list(PageCallers.who(partnership, security), new Where.InCase(reference))
+            .list(
+                PageCallerResolver.tenantUser(partnership, security),
+                new AttachmentTarget.InCase(reference))
             .orElseThrow(NotFoundException::new);
-    if (view.inCase().filter(its -> !its.toDeclare().isEmpty()).isPresent()) {
-      return Pages.goTo(FilesFrame.of(view).above() + "/declare");
+    if (view.inCase().filter(caseView -> !caseView.toDeclare().isEmpty()).isPresent()) {
+      return PageResponses.redirectTo(FilesPageLayout.of(view).parentUrl() + "/declare");
     }
-    FilesFrame frame = FilesFrame.of(view);
+    FilesPageLayout frame = FilesPageLayout.of(view);
     return pages.show(
         "files/files.vm",
-        frame.page().saying(Done.words(done)),
+        frame.page().withBanner(FlashMessage.textFor(done)),
         FilesPage.of(view, frame, to).replacing(replaces));
   }
 }

@@ -6,11 +6,11 @@ import java.util.UUID;
 import org.candour.casework.files.FileSize;
 import org.candour.casework.files.FileView;
 import org.candour.casework.files.FilesView;
-import org.candour.time.Civil;
-import org.candour.web.cases.CaseHead;
+import org.candour.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.shared.Addresses;
+import org.candour.web.shared.Urls;
 
 /**
  * View model of the files of a case or a meeting, with the upload form.
@@ -25,11 +25,11 @@ import org.candour.web.shared.Addresses;
  * @param key the idempotency key
  */
 public record FilesPage(
-    List<CaseHead> heads,
+    List<CaseHeader> heads,
     String of,
     String address,
     List<Line> files,
-    List<Place> places,
+    List<Target> places,
     List<Line> replaces,
     String largest,
     long bytes,
@@ -61,7 +61,7 @@ public record FilesPage(
       List<Line> earlier) {}
 
   /** Something that a file can be attached to. */
-  public record Place(String value, String label, boolean picked) {}
+  public record Target(String value, String label, boolean picked) {}
 
   /** Returns a copy that replaces the file with the given sequence number, if there is one. */
   FilesPage replacing(String place) {
@@ -80,7 +80,7 @@ public record FilesPage(
   }
 
   /** Returns a copy that shows the result of an upload in which some files were rejected. */
-  FilesPage after(List<String> taken, List<FieldError> errors) {
+  FilesPage withUploadResult(List<String> taken, List<FieldError> errors) {
     return new FilesPage(
         heads,
         of,
@@ -95,8 +95,8 @@ public record FilesPage(
         ErrorSummary.of(errors));
   }
 
-  static FilesPage of(FilesView view, FilesFrame frame, String picked) {
-    List<Place> places = new Places(view, picked).all();
+  static FilesPage of(FilesView view, FilesPageLayout frame, String picked) {
+    List<Target> places = new AttachmentTargetOptions(view, picked).all();
     return new FilesPage(
         frame.heads(),
         frame.of(),
@@ -104,14 +104,14 @@ public record FilesPage(
         view.files().stream().map(file -> line(file, view, frame)).toList(),
         places,
         List.of(),
-        FileSize.words(view.largest()),
+        FileSize.format(view.largest()),
         view.largest(),
         UUID.randomUUID().toString(),
         List.of(),
         ErrorSummary.of(List.of()));
   }
 
-  private static Line line(FileView file, FilesView view, FilesFrame frame) {
+  private static Line line(FileView file, FilesView view, FilesPageLayout frame) {
     List<Line> earlier = new ArrayList<>();
     file.earlier().forEach(before -> earlier.add(line(before, view, frame)));
     boolean opens = file.state() == FileView.State.OPENS;
@@ -119,15 +119,15 @@ public record FilesPage(
     return new Line(
         file.place(),
         erased ? "A file that was erased" : file.name(),
-        opens ? frame.address() + Addresses.of(file.id()) : "",
+        opens ? frame.address() + Urls.of(file.id()) : "",
         state(file.state()),
         erased ? "" : file.size(),
-        new Places(view, "").words(file),
-        Places.value(file),
+        new AttachmentTargetOptions(view, "").describe(file),
+        AttachmentTargetOptions.value(file),
         file.by(),
-        Civil.words(file.attached()),
+        LondonTime.format(file.attached()),
         erased ? "" : frame.address() + "?replaces=" + file.place(),
-        view.caller().runs() && !erased ? frame.erase(file.place()) : "",
+        view.caller().runs() && !erased ? frame.eraseUrl(file.place()) : "",
         earlier);
   }
 

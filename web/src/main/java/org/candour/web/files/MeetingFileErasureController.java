@@ -16,25 +16,25 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.erasure.ErasureScope;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.files.AttachmentService;
+import org.candour.casework.files.AttachmentTarget;
 import org.candour.casework.files.FileView;
 import org.candour.casework.files.FilesView;
-import org.candour.casework.files.Where;
-import org.candour.edge.AtMost;
+import org.candour.edge.MaxBodySize;
 import org.candour.journal.AttachedFile;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.web.erasure.ErasureForm;
 import org.candour.web.erasure.ErasureForm.Answer;
-import org.candour.web.erasure.ErasureForm.Ground;
 import org.candour.web.erasure.ErasureForm.NextPage;
+import org.candour.web.erasure.ErasureForm.Subject;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /**
  * Erases a file of a meeting. A case's file is erased from the case history, like any other answer.
@@ -43,9 +43,9 @@ import org.candour.web.shared.SentForm;
 @Controller
 @RequestScoped
 public class MeetingFileErasureController {
-  @Inject Attachments attachments;
+  @Inject AttachmentService attachments;
   @Inject Casework casework;
-  @Inject Pages pages;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -62,16 +62,16 @@ public class MeetingFileErasureController {
   @GET
   public Response form(@Context SecurityContext security) {
     FilesView view = open(security);
-    return show(NextPage.first(), view, form(view, Submitted.nothing()));
+    return show(NextPage.first(), view, form(view, FormData.empty()));
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     FilesView view = open(security);
-    Submitted said = new Submitted(sent);
-    ErasureForm form = form(view, said);
+    FormData formData = new FormData(sent);
+    ErasureForm form = form(view, formData);
     Optional<NextPage> next = form.next();
     if (next.isPresent()) {
       return show(next.get(), view, form);
@@ -79,17 +79,19 @@ public class MeetingFileErasureController {
     return OutcomePage.of(
         attachments.erase(
             view.caller().who(),
-            new Where.AtMeeting(body, meeting),
+            new AttachmentTarget.AtMeeting(body, meeting),
             place,
             form.command().reason(),
-            TermsFields.terms(said)),
-        done -> Pages.goTo(FilesFrame.of(done).address(), Done.ERASED),
-        (status, reasons) -> show(NextPage.against(status, reasons), view, form(view, said)));
+            CommandOptionFields.options(formData)),
+        done -> PageResponses.redirectTo(FilesPageLayout.of(done).address(), FlashMessage.ERASED),
+        (status, reasons) -> show(NextPage.refused(status, reasons), view, form(view, formData)));
   }
 
   private FilesView open(SecurityContext security) {
     return attachments
-        .list(PageCallers.who(partnership, security), new Where.AtMeeting(body, meeting))
+        .list(
+            PageCallerResolver.tenantUser(partnership, security),
+            new AttachmentTarget.AtMeeting(body, meeting))
         .filter(view -> view.caller().runs())
         .orElseThrow(NotFoundException::new);
   }
@@ -98,7 +100,7 @@ public class MeetingFileErasureController {
     return pages.show(
         next.status(),
         next.template(),
-        FilesFrame.of(view).page().failing(!next.wrong().isEmpty()),
+        FilesPageLayout.of(view).page().failing(!next.wrong().isEmpty()),
         form.page(
             next,
             command ->
@@ -108,24 +110,24 @@ public class MeetingFileErasureController {
                         view.caller().who(), new ErasureScope.Meeting(body, meeting), command)));
   }
 
-  private ErasureForm form(FilesView view, Submitted said) {
+  private ErasureForm form(FilesView view, FormData formData) {
     FileView file =
         view.at(place)
-            .filter(its -> its.state() != FileView.State.ERASED)
+            .filter(fileView -> fileView.state() != FileView.State.ERASED)
             .orElseThrow(NotFoundException::new);
-    FilesFrame frame = FilesFrame.of(view);
+    FilesPageLayout frame = FilesPageLayout.of(view);
     return new ErasureForm(
-        new Ground(
+        new Subject(
             frame.of(),
             place,
             file.name(),
-            "Attached on " + Civil.words(file.attached()),
+            "Attached on " + LondonTime.format(file.attached()),
             "That there was a file, when it came and from whom stays.",
             "If it is only wrong, attach a new version instead.",
-            frame.erase(place),
+            frame.eraseUrl(place),
             frame.address(),
             ""),
         List.of(new Answer(place, AttachedFile.NAME, "File", file.name())),
-        said);
+        formData);
   }
 }

@@ -15,10 +15,10 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.IOException;
 import java.io.InputStream;
-import org.candour.casework.files.Attachments;
-import org.candour.casework.files.Where;
-import org.candour.edge.FileAnswer;
-import org.candour.web.shared.PageCallers;
+import org.candour.casework.files.AttachmentService;
+import org.candour.casework.files.AttachmentTarget;
+import org.candour.edge.FileDownloadResponse;
+import org.candour.web.shared.PageCallerResolver;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/meetings/{body}/{meeting}/files")
 @RequestScoped
 public class MeetingFileTransfer {
-  @Inject Attachments attachments;
-  @Inject SentFiles sent;
+  @Inject AttachmentService attachments;
+  @Inject FileUploadHandler sent;
 
   /** Attaches the uploaded files to the meeting. */
   @POST
@@ -40,24 +40,27 @@ public class MeetingFileTransfer {
       InputStream form,
       @Context SecurityContext security)
       throws IOException {
-    return sent.take(
-        PageCallers.who(partnership, security),
+    return sent.handle(
+        PageCallerResolver.tenantUser(partnership, security),
         type,
         form,
-        to -> new Where.AtMeeting(body, meeting));
+        to -> new AttachmentTarget.AtMeeting(body, meeting));
   }
 
   @GET
   @Path("{file}")
-  public Response one(
+  public Response download(
       @PathParam("partnership") String partnership,
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
       @PathParam("file") String file,
       @Context SecurityContext security) {
     return attachments
-        .open(PageCallers.who(partnership, security), new Where.AtMeeting(body, meeting), file)
-        .map(FileAnswer::of)
+        .open(
+            PageCallerResolver.tenantUser(partnership, security),
+            new AttachmentTarget.AtMeeting(body, meeting),
+            file)
+        .map(FileDownloadResponse::of)
         .orElseThrow(NotFoundException::new);
   }
 }

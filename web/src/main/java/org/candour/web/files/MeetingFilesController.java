@@ -12,12 +12,12 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.files.AttachmentService;
+import org.candour.casework.files.AttachmentTarget;
 import org.candour.casework.files.FilesView;
-import org.candour.casework.files.Where;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the files of a meeting. */
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class MeetingFilesController {
-  @Inject Attachments attachments;
-  @Inject Pages pages;
+  @Inject AttachmentService attachments;
+  @Inject PageResponses pages;
 
   /** Shows the files. {@code replaces} names the file that the next upload supersedes. */
   @GET
@@ -39,12 +39,14 @@ public class MeetingFilesController {
       @Context SecurityContext security) {
     FilesView view =
         attachments
-            .list(PageCallers.who(partnership, security), new Where.AtMeeting(body, meeting))
+            .list(
+                PageCallerResolver.tenantUser(partnership, security),
+                new AttachmentTarget.AtMeeting(body, meeting))
             .orElseThrow(NotFoundException::new);
-    FilesFrame frame = FilesFrame.of(view);
+    FilesPageLayout frame = FilesPageLayout.of(view);
     return pages.show(
         "files/files.vm",
-        frame.page().saying(Done.words(done)),
+        frame.page().withBanner(FlashMessage.textFor(done)),
         FilesPage.of(view, frame, "").replacing(replaces));
   }
 }

@@ -41,11 +41,11 @@ public record ErrorSummary(List<Group> groups) {
   /** Groups the errors by rule, in order of first occurrence. */
   public static ErrorSummary of(List<FieldError> wrong) {
     Map<String, List<FieldError>> byRule = new LinkedHashMap<>();
-    for (FieldError one : wrong) {
-      String rule = one.reason().rule();
+    for (FieldError fieldError : wrong) {
+      String rule = fieldError.reason().rule();
       byRule
           .computeIfAbsent(rule.isEmpty() ? "#" + byRule.size() : rule, r -> new ArrayList<>())
-          .add(one);
+          .add(fieldError);
     }
     return new ErrorSummary(byRule.values().stream().map(ErrorSummary::group).toList());
   }
@@ -63,7 +63,7 @@ public record ErrorSummary(List<Group> groups) {
             first.assumed(),
             wrong.size() > 1 ? "" : first.states()),
         wrong.stream()
-            .map(w -> new Line(w.control(), w.says(wrong), shared ? "" : w.reason().remedy()))
+            .map(w -> new Line(w.control(), w.message(wrong), shared ? "" : w.reason().remedy()))
             .toList());
   }
 

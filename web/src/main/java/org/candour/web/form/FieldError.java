@@ -23,21 +23,21 @@ public record FieldError(String control, ReasonView reason, boolean yields, Stri
     return new FieldError(
         control,
         ReasonView.of(reason),
-        ReasonView.yields(reason),
+        ReasonView.isOverridable(reason),
         reason.rule().map(Rule::says).orElse(""));
   }
 
   /** Returns the error message for a control, or empty if it has none. */
-  public static String with(String control, List<FieldError> all) {
+  public static String messageFor(String control, List<FieldError> all) {
     return all.stream()
         .filter(w -> w.control().equals(control))
         .findFirst()
-        .map(w -> w.says(all))
+        .map(w -> w.message(all))
         .orElse("");
   }
 
   /** Returns the message, omitting the rule's text if the rule concerns several fields. */
-  String says(List<FieldError> all) {
+  String message(List<FieldError> all) {
     String rule = reason.rule();
     boolean several =
         !rule.isEmpty() && all.stream().filter(w -> w.reason().rule().equals(rule)).count() > 1;

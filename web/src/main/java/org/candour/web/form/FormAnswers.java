@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.candour.criteria.Value;
-import org.candour.form.Ask;
 import org.candour.form.Field;
+import org.candour.form.PathwayQuestion;
 
 /** A form's parsed answers to a list of fields, with any errors, in framework order. */
 public record FormAnswers(Map<String, Value> values, List<FieldError> wrong) {
@@ -18,27 +18,27 @@ public record FormAnswers(Map<String, Value> values, List<FieldError> wrong) {
   public static final String ANSWER = "answer-";
 
   /** Parses the given fields, whose form names start with the given prefix. */
-  public static FormAnswers read(String beginning, List<Field> fields, Submitted said) {
+  public static FormAnswers read(String prefix, List<Field> fields, FormData formData) {
     Map<String, Value> values = new LinkedHashMap<>();
     List<FieldError> wrong = new ArrayList<>();
     for (Field field : fields) {
-      String name = beginning + field.id();
-      FieldReading reading = FieldReading.of(name, field, said);
+      String name = prefix + field.id();
+      ParsedField reading = ParsedField.of(name, field, formData);
       reading.value().ifPresent(v -> values.put(field.id(), v));
       reading.wrong().ifPresent(w -> wrong.add(FieldError.input(name, w)));
-      reading.value().flatMap(field::wrongWith).ifPresent(put(wrong, name));
+      reading.value().flatMap(field::validate).ifPresent(put(wrong, name));
     }
     return new FormAnswers(values, wrong);
   }
 
   /** Parses the answers to the given questions and validates them against their rules. */
-  public static FormAnswers of(List<Ask> asks, Submitted said) {
-    FormAnswers read = read(ANSWER, asks.stream().map(Ask::field).toList(), said);
+  public static FormAnswers of(List<PathwayQuestion> asks, FormData formData) {
+    FormAnswers read = read(ANSWER, asks.stream().map(PathwayQuestion::field).toList(), formData);
     List<FieldError> wrong = new ArrayList<>(read.wrong());
-    for (Ask ask : asks) {
+    for (PathwayQuestion ask : asks) {
       String name = ANSWER + ask.field().id();
-      if (FieldError.with(name, wrong).isEmpty()) {
-        ask.wrongWith(read.values()).ifPresent(put(wrong, name));
+      if (FieldError.messageFor(name, wrong).isEmpty()) {
+        ask.validate(read.values()).ifPresent(put(wrong, name));
       }
     }
     return new FormAnswers(read.values(), wrong);

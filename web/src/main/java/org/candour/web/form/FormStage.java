@@ -13,11 +13,11 @@ public enum FormStage {
   SEND;
 
   /** Returns the stage that a submission leads to. Any error leads back to the form. */
-  public static FormStage of(Submitted said, List<FieldError> wrong) {
-    if (said.is("stage", "change") || !wrong.isEmpty()) {
+  public static FormStage of(FormData formData, List<FieldError> wrong) {
+    if (formData.is("stage", "change") || !wrong.isEmpty()) {
       return FORM;
     }
-    return said.is("stage", "send") ? SEND : CHECK;
+    return formData.is("stage", "send") ? SEND : CHECK;
   }
 
   /** Returns the name of the stage's template. */

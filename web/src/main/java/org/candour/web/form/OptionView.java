@@ -12,7 +12,7 @@ public record OptionView(
     String id, String label, String note, boolean open, boolean picked, List<ReasonView> refused) {
   /** Builds the option, selected if its id is the one picked. */
   public static OptionView of(Offer.Choice choice, String picked) {
-    boolean open = choice.refused().stream().allMatch(ReasonView::yields);
+    boolean open = choice.refused().stream().allMatch(ReasonView::isOverridable);
     return new OptionView(
         choice.id(),
         choice.label(),

@@ -22,44 +22,45 @@ public final class OutcomePage {
   /**
    * Returns the response for an outcome.
    *
-   * @param again shows the form again with the given status and reasons
+   * @param onFailure shows the form again with the given status and reasons
    */
   public static <T> Response of(
       Outcome<T> outcome,
-      Function<T, Response> done,
-      BiFunction<Integer, List<Reason>, Response> again) {
-    if (outcome instanceof Outcome.Done<T> it) {
-      return done.apply(it.now());
+      Function<T, Response> onSuccess,
+      BiFunction<Integer, List<Reason>, Response> onFailure) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return onSuccess.apply(done.now());
     }
-    return again.apply(outcome instanceof Outcome.Refused<T> ? REFUSED : CHANGED, against(outcome));
+    return onFailure.apply(
+        outcome instanceof Outcome.Refused<T> ? REFUSED : CHANGED, refusalReasons(outcome));
   }
 
   /** Returns the reasons why a command was not executed, or none if it was. */
-  public static List<Reason> against(Outcome<?> outcome) {
+  public static List<Reason> refusalReasons(Outcome<?> outcome) {
     if (outcome instanceof Outcome.Done<?>) {
       return List.of();
     }
-    if (outcome instanceof Outcome.Refused<?> it) {
-      return it.reasons();
+    if (outcome instanceof Outcome.Refused<?> refused) {
+      return refused.reasons();
     }
     if (outcome instanceof Outcome.Changed<?>) {
       return List.of(changed());
     }
     if (outcome instanceof Outcome.KeyReused<?>) {
-      return List.of(sentBefore());
+      return List.of(keyReused());
     }
     throw new NotFoundException();
   }
 
   private static Reason changed() {
     return stale("This changed while you had it open, so nothing was saved yet.")
-        .toMend(
+        .withRemedy(
             "Your answers are still here. Check them against how it is now, and send them again.");
   }
 
-  private static Reason sentBefore() {
+  private static Reason keyReused() {
     return stale("You sent this form before with other answers, and that was recorded.")
-        .toMend("Send it again only if you mean to record something more.");
+        .withRemedy("Send it again only if you mean to record something more.");
   }
 
   private static Reason stale(String says) {

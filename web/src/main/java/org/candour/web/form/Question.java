@@ -37,7 +37,7 @@ public record Question(
     String value,
     Parts parts,
     String error) {
-  private static final String IN_PART =
+  private static final String PARTIAL_DATE_HINT =
       "If you do not know all of it, enter the year, or the month and year";
 
   public Question {
@@ -64,12 +64,12 @@ public record Question(
   /** The fields of a date, as typed. */
   public record Parts(String day, String month, String year, String time) {
     /** Reads the date fields with the given name from the form. */
-    public static Parts of(String name, Submitted said) {
+    public static Parts of(String name, FormData formData) {
       return new Parts(
-          said.text(name + "-day"),
-          said.text(name + "-month"),
-          said.text(name + "-year"),
-          said.text(name + "-time"));
+          formData.text(name + "-day"),
+          formData.text(name + "-month"),
+          formData.text(name + "-year"),
+          formData.text(name + "-time"));
     }
   }
 
@@ -79,25 +79,25 @@ public record Question(
       Field field,
       Optional<Rule> rule,
       boolean unknowable,
-      Submitted said,
+      FormData formData,
       List<FieldError> wrong) {
     return new Question(
         name,
         field.label(),
-        field.hint().orElse(unknowable && field.kind() == FieldKind.DAY ? IN_PART : ""),
+        field.hint().orElse(unknowable && field.kind() == FieldKind.DAY ? PARTIAL_DATE_HINT : ""),
         kind(field.kind()),
         rule.isPresent(),
         rule.map(r -> r.id().value()).orElse(""),
         rule.map(r -> r.cites().words()).orElse(""),
         unknowable && !radios(field.kind()),
-        said.is(name + "-unknown", "yes"),
+        formData.is(name + "-unknown", "yes"),
         field.none().orElse(""),
-        said.is(name + "-none", "yes"),
-        Entries.shown(name, field, said),
-        options(name, field, unknowable, said),
-        said.text(name),
-        Parts.of(name, said),
-        FieldError.with(name, wrong));
+        formData.is(name + "-none", "yes"),
+        RepeatingGroupRows.toView(name, field, formData),
+        options(name, field, unknowable, formData),
+        formData.text(name),
+        Parts.of(name, formData),
+        FieldError.messageFor(name, wrong));
   }
 
   /** Returns a copy that requires an answer. */
@@ -133,21 +133,22 @@ public record Question(
     };
   }
 
-  private static List<Pick> options(String name, Field field, boolean unknowable, Submitted said) {
+  private static List<Pick> options(
+      String name, Field field, boolean unknowable, FormData formData) {
     List<Pick> picks = new ArrayList<>();
     if (field.kind() == FieldKind.YES_NO) {
-      picks.add(pick("yes", "Yes", name, said));
-      picks.add(pick("no", "No", name, said));
+      picks.add(pick("yes", "Yes", name, formData));
+      picks.add(pick("no", "No", name, formData));
     }
-    field.options().forEach(o -> picks.add(pick(o.id(), o.label(), name, said)));
-    boolean listed = picks.stream().anyMatch(p -> p.value().equals(FieldReading.NOT_KNOWN));
+    field.options().forEach(o -> picks.add(pick(o.id(), o.label(), name, formData)));
+    boolean listed = picks.stream().anyMatch(pick -> pick.value().equals(ParsedField.NOT_KNOWN));
     if (radios(field.kind()) && unknowable && !listed) {
-      picks.add(pick(FieldReading.NOT_KNOWN, "Not known", name, said));
+      picks.add(pick(ParsedField.NOT_KNOWN, "Not known", name, formData));
     }
     return picks;
   }
 
-  private static Pick pick(String value, String label, String name, Submitted said) {
-    return new Pick(value, label, said.is(name, value));
+  private static Pick pick(String value, String label, String name, FormData formData) {
+    return new Pick(value, label, formData.is(name, value));
   }
 }

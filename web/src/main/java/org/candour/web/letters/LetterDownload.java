@@ -14,8 +14,8 @@ import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.letters.LetterKind;
 import org.candour.edge.Heavy;
-import org.candour.edge.LetterAnswer;
-import org.candour.web.shared.PageCallers;
+import org.candour.edge.LetterDownloadResponse;
+import org.candour.web.shared.PageCallerResolver;
 
 /** Downloads a letter as a Word document. It renders no page, so it is not an MVC controller. */
 @Path(
@@ -38,8 +38,13 @@ public class LetterDownload {
             kind ->
                 casework
                     .letters()
-                    .write(PageCallers.who(partnership, security), reference, review, kind, agency))
-        .map(LetterAnswer::of)
+                    .write(
+                        PageCallerResolver.tenantUser(partnership, security),
+                        reference,
+                        review,
+                        kind,
+                        agency))
+        .map(LetterDownloadResponse::of)
         .orElseThrow(NotFoundException::new);
   }
 }

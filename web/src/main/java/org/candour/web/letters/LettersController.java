@@ -11,9 +11,9 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /** Lists the letters that can be generated from a case. */
 @Path("p/{partnership}/cases/{reference}/letters")
@@ -21,8 +21,8 @@ import org.candour.web.shared.Pages;
 @RequestScoped
 public class LettersController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @GET
   public Response letters(
@@ -34,9 +34,11 @@ public class LettersController {
         .letters()
         .of(view.caller().who(), reference)
         .map(
-            its ->
+            lettersView ->
                 pages.show(
-                    "letters/letters.vm", CaseHead.below(view, "Letters"), LettersPage.of(its)))
-        .orElseGet(() -> Pages.goTo(CaseHead.address(view.caller(), view.reference())));
+                    "letters/letters.vm",
+                    CaseHeader.subpage(view, "Letters"),
+                    LettersPage.of(lettersView)))
+        .orElseGet(() -> PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference())));
   }
 }

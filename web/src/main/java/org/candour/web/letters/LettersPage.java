@@ -7,41 +7,41 @@ import java.util.Map;
 import org.candour.casework.letters.Addressee;
 import org.candour.casework.letters.LetterKind;
 import org.candour.casework.letters.LettersView;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.shared.Addresses;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.shared.Link;
+import org.candour.web.shared.Urls;
 
 /** View model of the possible letter recipients for each review of a case. */
-public record LettersPage(CaseHead head, List<OfReview> reviews) {
+public record LettersPage(CaseHeader head, List<OfReview> reviews) {
 
   /** The letters of one review. */
   public record OfReview(String type, List<Link> letters) {}
 
   static LettersPage of(LettersView view) {
-    String base = CaseHead.address(view.inCase().caller(), view.inCase().reference());
+    String base = CaseHeader.url(view.inCase().caller(), view.inCase().reference());
     Map<String, OfReview> reviews = new LinkedHashMap<>();
-    for (Addressee one : view.to()) {
+    for (Addressee addressee : view.to()) {
       reviews
           .computeIfAbsent(
-              one.review().review(),
-              id -> new OfReview(one.review().type().name(), new ArrayList<>()))
+              addressee.review().review(),
+              id -> new OfReview(addressee.review().type().name(), new ArrayList<>()))
           .letters()
-          .add(link(one, base));
+          .add(link(addressee, base));
     }
-    return new LettersPage(CaseHead.of(view.inCase(), "/letters"), List.copyOf(reviews.values()));
+    return new LettersPage(CaseHeader.of(view.inCase(), "/letters"), List.copyOf(reviews.values()));
   }
 
-  private static Link link(Addressee one, String base) {
+  private static Link link(Addressee addressee, String base) {
     return Link.to(
-        switch (one.kind()) {
-          case NATIONAL -> "To the " + one.name();
-          case REFERRER -> "To whoever referred it: " + one.name();
-          case AGENCY -> "To " + one.name();
+        switch (addressee.kind()) {
+          case NATIONAL -> "To the " + addressee.name();
+          case REFERRER -> "To whoever referred it: " + addressee.name();
+          case AGENCY -> "To " + addressee.name();
         },
         base
-            + Addresses.of("reviews", one.review().review(), "letters", one.kind().code())
-            + (one.kind() == LetterKind.AGENCY
-                ? "?agency=" + Addresses.encoded(one.agency())
+            + Urls.of("reviews", addressee.review().review(), "letters", addressee.kind().code())
+            + (addressee.kind() == LetterKind.AGENCY
+                ? "?agency=" + Urls.encode(addressee.agency())
                 : ""));
   }
 }

@@ -12,12 +12,12 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.casework.Casework;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.casework.store.PageOfCases;
-import org.candour.edge.ListAnswer;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
-import org.candour.web.shared.PageCallers;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.edge.WorkbookDownload;
+import org.candour.web.shared.PageCallerResolver;
 
 /**
  * Downloads the case list and the deadline list as spreadsheets. It renders no page, so it is not
@@ -27,7 +27,7 @@ import org.candour.web.shared.PageCallers;
 @RequestScoped
 public class ListDownloads {
   @Inject Casework casework;
-  @Inject PageCallers callers;
+  @Inject PageCallerResolver callers;
 
   @PathParam("partnership")
   String partnership = "";
@@ -40,16 +40,16 @@ public class ListDownloads {
    */
   @GET
   @Path("cases")
-  @Paced(Pace.EXPORT)
+  @RateLimited(RateLimit.EXPORT)
   public Response cases(
       @QueryParam("text") @DefaultValue("") String text,
       @QueryParam("case") List<String> found,
       @Context SecurityContext security) {
-    return ListAnswer.of(
+    return WorkbookDownload.of(
         casework
             .lists()
             .casesFile(
-                callers.enter(partnership, security).who(),
+                callers.requireCaller(partnership, security).who(),
                 text,
                 found.stream().limit(PageOfCases.SIZE).toList()));
   }
@@ -57,16 +57,16 @@ public class ListDownloads {
   /** Downloads the deadlines as the work list shows them. */
   @GET
   @Path("deadlines")
-  @Paced(Pace.EXPORT)
+  @RateLimited(RateLimit.EXPORT)
   public Response deadlines(
       @QueryParam("whose") @DefaultValue("mine") String whose,
       @QueryParam("due") @DefaultValue("all") String due,
       @Context SecurityContext security) {
-    return ListAnswer.of(
+    return WorkbookDownload.of(
         casework
             .lists()
             .dueFile(
-                callers.enter(partnership, security).who(),
-                new Lists.Wanted(!whose.equals("all"), Lists.Wanted.Due.of(due))));
+                callers.requireCaller(partnership, security).who(),
+                new ListRows.WorkFilter(!whose.equals("all"), ListRows.WorkFilter.Due.of(due))));
   }
 }

@@ -19,15 +19,15 @@ import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.mail.MailView;
 import org.candour.casework.request.Caller;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class MailController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
   @Inject Config config;
 
   @PathParam("partnership")
@@ -47,23 +47,26 @@ public class MailController {
   @GET
   public Response show(
       @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(200, callers.enter(partnership, security), List.of(), Done.words(done));
+    return show(
+        200, callers.requireCaller(partnership, security), List.of(), FlashMessage.textFor(done));
   }
 
   @POST
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(sent);
-    Optional<Command.OnMail> command = MailPage.command(said);
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    Optional<Command.OnMail> command = MailPage.command(formData);
     if (command.isEmpty()) {
       return show(422, caller, List.of(MailPage.chooseOne()), "");
     }
     return OutcomePage.of(
-        casework.mail().on(caller.who(), command.get(), TermsFields.terms(said)),
+        casework.mail().execute(caller.who(), command.get(), CommandOptionFields.options(formData)),
         done ->
-            Pages.goTo(
+            PageResponses.redirectTo(
                 MailPage.address(caller),
-                command.get() instanceof Command.SendAgain ? Done.SENT_AGAIN : Done.RECORDED),
+                command.get() instanceof Command.SendAgain
+                    ? FlashMessage.SENT_AGAIN
+                    : FlashMessage.RECORDED),
         (status, reasons) ->
             show(
                 status,
@@ -80,7 +83,7 @@ public class MailController {
     return pages.show(
         status,
         "mail/mail.vm",
-        Page.of(caller, MenuSection.WORK, "Mail").failing(!wrong.isEmpty()).saying(done),
+        Page.of(caller, MenuSection.WORK, "Mail").failing(!wrong.isEmpty()).withBanner(done),
         MailPage.of(view, caller, from, wrong));
   }
 }

@@ -6,12 +6,12 @@ import java.util.UUID;
 import org.candour.casework.command.Command;
 import org.candour.casework.mail.MailView;
 import org.candour.casework.request.Caller;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.Addresses;
+import org.candour.web.form.FormData;
 import org.candour.web.shared.Link;
+import org.candour.web.shared.Urls;
 
 /**
  * View model of the email page.
@@ -63,19 +63,19 @@ public record MailPage(
   }
 
   static String address(Caller caller) {
-    return Addresses.of("p", caller.who().partnership().value(), MAIL);
+    return Urls.of("p", caller.who().partnership().value(), MAIL);
   }
 
   /**
    * Builds the command from the submitted form, or returns empty if it names no supported
    * operation.
    */
-  static Optional<Command.OnMail> command(Submitted said) {
-    if (!said.text(MAIL).isEmpty()) {
-      return Optional.of(new Command.SendAgain(said.text(MAIL)));
+  static Optional<Command.OnMail> command(FormData formData) {
+    if (!formData.text(MAIL).isEmpty()) {
+      return Optional.of(new Command.SendAgain(formData.text(MAIL)));
     }
-    boolean daily = said.is(HOW, "daily");
-    return daily || said.is(HOW, "each")
+    boolean daily = formData.is(HOW, "daily");
+    return daily || formData.is(HOW, "each")
         ? Optional.of(new Command.ChooseMail(daily))
         : Optional.empty();
   }
@@ -85,7 +85,7 @@ public record MailPage(
   }
 
   static MailPage of(MailView view, Caller caller, String from, List<FieldError> wrong) {
-    String base = Addresses.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.who().partnership().value());
     return new MailPage(
         address(caller),
         UUID.randomUUID().toString(),
@@ -93,34 +93,34 @@ public record MailPage(
         view.address().orElse(""),
         view.daily(),
         view.runs(),
-        view.notSent().stream().map(one -> row(one, base)).toList(),
+        view.notSent().stream().map(notSent -> row(notSent, base)).toList(),
         view.unreached().stream()
-            .map(one -> person(one.person().value(), one.name(), base))
+            .map(unreached -> person(unreached.person().value(), unreached.name(), base))
             .toList(),
         ErrorSummary.of(wrong));
   }
 
   private static Link person(String person, String name, String base) {
-    return Link.to(name, base + "/people/person?who=" + Addresses.encoded(person));
+    return Link.to(name, base + "/people/person?who=" + Urls.encode(person));
   }
 
-  private static Row row(MailView.NotSent one, String base) {
+  private static Row row(MailView.NotSent notSent, String base) {
     return new Row(
-        person(one.person().value(), one.name(), base),
-        one.about().stream()
+        person(notSent.person().value(), notSent.name(), base),
+        notSent.about().stream()
             .map(
                 about ->
                     new About(
                         about.says(),
                         about
                             .reference()
-                            .map(r -> Link.to("Case " + r, base + Addresses.of("cases", r)))
+                            .map(r -> Link.to("Case " + r, base + Urls.of("cases", r)))
                             .orElse(Link.to("", ""))))
             .toList(),
-        one.why().says(),
-        one.why().remedy(),
-        Civil.words(one.since()),
-        one.next().isPresent() ? "" : one.mail(),
-        one.next().map(Civil::words).orElse(""));
+        notSent.why().message(),
+        notSent.why().remedy(),
+        LondonTime.format(notSent.since()),
+        notSent.next().isPresent() ? "" : notSent.mail(),
+        notSent.next().map(LondonTime::format).orElse(""));
   }
 }

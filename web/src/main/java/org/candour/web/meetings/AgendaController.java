@@ -16,22 +16,22 @@ import java.util.List;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.meetings.MeetingView;
 import org.candour.casework.request.Caller;
-import org.candour.edge.AtMost;
+import org.candour.edge.MaxBodySize;
 import org.candour.rule.Reason;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /** Puts a review's decision on the agenda of an existing or a new meeting. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/plan-meeting")
@@ -39,8 +39,8 @@ import org.candour.web.shared.SentForm;
 @RequestScoped
 public class AgendaController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -56,37 +56,37 @@ public class AgendaController {
 
   @GET
   public Response form(@Context SecurityContext security) {
-    return show(200, open(security), Submitted.nothing(), List.of());
+    return show(200, open(security), FormData.empty(), List.of());
   }
 
   @POST
-  @AtMost(SentForm.NARRATIVES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response plan(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     CaseView view = open(security);
     Caller caller = view.caller();
-    Submitted said = new Submitted(form);
-    AgendaForm filled = filled(view, said);
-    if (!filled.wrong().isEmpty()) {
-      return show(422, view, said, filled.wrong());
+    FormData formData = new FormData(form);
+    AgendaForm filled = requireForm(view, formData);
+    if (!filled.errors().isEmpty()) {
+      return show(422, view, formData, filled.errors());
     }
-    if (filled.proposed().asks(said)) {
-      return show(200, view, said, List.of());
+    if (filled.proposed().needsConfirmation(formData)) {
+      return show(200, view, formData, List.of());
     }
     return OutcomePage.of(
-        listed(caller.who(), filled, TermsFields.terms(said)),
+        addItem(caller.who(), filled, CommandOptionFields.options(formData)),
         now ->
-            Pages.goTo(
+            PageResponses.redirectTo(
                 MeetingPage.address(now.caller(), filled.body(), now.standing().meeting()),
-                Done.LISTED),
-        (status, reasons) -> again(status, security, said, reasons));
+                FlashMessage.LISTED),
+        (status, reasons) -> showRefusal(status, security, formData, reasons));
   }
 
   /**
    * Adds the item. A new meeting is created together with its item, so that a refusal leaves no
    * empty meeting behind.
    */
-  private Outcome<MeetingView> listed(Who who, AgendaForm filled, Terms terms) {
-    return filled.called()
+  private Outcome<MeetingView> addItem(TenantUser who, AgendaForm filled, CommandOptions terms) {
+    return filled.isNewMeeting()
         ? casework
             .meetings()
             .call(
@@ -94,29 +94,36 @@ public class AgendaController {
                 new Command.CallMeeting(filled.body(), filled.startsAt(), filled.mode()),
                 filled.item(),
                 terms)
-        : casework.meetings().on(who, filled.body(), filled.meeting(), filled.item(), terms);
+        : casework.meetings().execute(who, filled.body(), filled.meeting(), filled.item(), terms);
   }
 
-  private Response again(
-      int status, SecurityContext security, Submitted said, List<Reason> reasons) {
-    return show(status, open(security), said, reasons.stream().map(AgendaForm::wrong).toList());
+  private Response showRefusal(
+      int status, SecurityContext security, FormData formData, List<Reason> reasons) {
+    return show(
+        status, open(security), formData, reasons.stream().map(AgendaForm::errors).toList());
   }
 
-  private Response show(int status, CaseView view, Submitted said, List<FieldError> wrong) {
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
     return pages.show(
         status,
         "meetings/agenda.vm",
-        CaseHead.below(view, "Set the meeting").failing(!wrong.isEmpty()),
-        filled(view, said).page(wrong));
+        CaseHeader.subpage(view, "Set the meeting").failing(!wrong.isEmpty()),
+        requireForm(view, formData).page(wrong));
   }
 
-  private AgendaForm filled(CaseView view, Submitted said) {
+  private AgendaForm requireForm(CaseView view, FormData formData) {
     return AgendaForm.of(
-            view, view.caller(), review, step, casework.lists().meetings(view.caller().who()), said)
+            view,
+            view.caller(),
+            review,
+            step,
+            casework.lists().meetings(view.caller().who()),
+            formData)
         .map(
             form ->
-                form.knowing(
-                    days -> casework.meetings().proposed(view.caller().who(), form.item(), days)))
+                form.withDateNotes(
+                    days ->
+                        casework.meetings().dateWarnings(view.caller().who(), form.item(), days)))
         .orElseThrow(NotFoundException::new);
   }
 

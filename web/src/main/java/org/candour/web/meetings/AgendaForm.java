@@ -9,37 +9,37 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.meetings.Challenge;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists.MeetingRow;
-import org.candour.engine.progress.Due;
-import org.candour.engine.progress.StepStanding;
+import org.candour.casework.request.ListRows.MeetingRow;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
 import org.candour.pathway.Owner;
 import org.candour.rule.Reason;
-import org.candour.time.Civil;
-import org.candour.time.When;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.form.Dated;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.DateInput;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Parts;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Addresses;
+import org.candour.web.shared.Urls;
 
 /** The form that chooses or schedules the meeting at which a body takes a review's decision. */
 record AgendaForm(
     CaseView view,
     Caller caller,
     String review,
-    StepStanding step,
+    StepStatus step,
     Owner.OfBody owner,
     List<MeetingRow> meetings,
     Map<LocalDate, List<String>> notes,
-    Submitted said) {
+    FormData said) {
   private static final String NEW = "new";
   private static final String STARTS = "starts";
 
@@ -50,7 +50,7 @@ record AgendaForm(
       String review,
       String step,
       List<MeetingRow> meetings,
-      Submitted said) {
+      FormData formData) {
     return view.assessment()
         .review(review)
         .flatMap(r -> r.step(step))
@@ -59,57 +59,62 @@ record AgendaForm(
                 s.takenBy(view.assessment().facts())
                     .filter(Owner.OfBody.class::isInstance)
                     .map(Owner.OfBody.class::cast)
-                    .map(body -> of(view, caller, review, s, body, meetings, said)));
+                    .map(body -> of(view, caller, review, s, body, meetings, formData)));
   }
 
   private static AgendaForm of(
       CaseView view,
       Caller caller,
       String review,
-      StepStanding step,
+      StepStatus step,
       Owner.OfBody owner,
       List<MeetingRow> meetings,
-      Submitted said) {
-    List<MeetingRow> its =
+      FormData formData) {
+    List<MeetingRow> meetingRows =
         meetings.stream()
             .filter(m -> m.body().equals(owner.body()))
-            .filter(m -> view.assessment().about().isBefore(Civil.endOf(m.startsAt().day())))
+            .filter(m -> view.assessment().about().isBefore(LondonTime.endOf(m.startsAt().day())))
             .toList();
-    return new AgendaForm(view, caller, review, step, owner, its, Map.of(), said);
+    return new AgendaForm(view, caller, review, step, owner, meetingRows, Map.of(), formData);
   }
 
   /** Returns a copy with the warnings for the selectable dates. */
-  AgendaForm knowing(Function<Set<LocalDate>, Map<LocalDate, List<String>>> proposed) {
+  AgendaForm withDateNotes(Function<Set<LocalDate>, Map<LocalDate, List<String>>> proposed) {
     Set<LocalDate> days =
         Stream.concat(
                 meetings.stream().map(MeetingRow::startsAt),
-                Dated.read(STARTS, said).when().stream())
-            .map(When::day)
+                DateInput.read(STARTS, said).when().stream())
+            .map(EventTime::day)
             .collect(Collectors.toSet());
     return new AgendaForm(view, caller, review, step, owner, meetings, proposed.apply(days), said);
   }
 
   /** Returns the warnings about a new meeting's date. */
-  ProposedDay proposed() {
-    Optional<When> when = called() ? Dated.read(STARTS, said).when() : Optional.empty();
-    return ProposedDay.of(when, when.map(this::notes).orElse(List.of()));
+  MeetingDateWarnings proposed() {
+    Optional<EventTime> when =
+        isNewMeeting() ? DateInput.read(STARTS, said).when() : Optional.empty();
+    return MeetingDateWarnings.of(when, when.map(this::notes).orElse(List.of()));
   }
 
-  private List<String> notes(When when) {
+  private List<String> notes(EventTime when) {
     return notes.getOrDefault(when.day(), List.of());
   }
 
   AgendaPage page(List<FieldError> wrong) {
-    String address = CaseHead.address(caller, view.reference());
+    String address = CaseHeader.url(caller, view.reference());
     return new AgendaPage(
         view.reference(),
-        CaseHead.name(view),
-        address + Addresses.of("reviews", review, "steps", step.step().id(), "plan-meeting"),
+        CaseHeader.name(view),
+        address + Urls.of("reviews", review, "steps", step.step().id(), "plan-meeting"),
         address,
         step.step().name(),
         owner.name(),
-        step.onRung().isPresent(),
-        step.due().stream().filter(Due::isOpen).map(Due::says).distinct().toList(),
+        step.escalationPosition().isPresent(),
+        step.due().stream()
+            .filter(StepDeadline::isOpen)
+            .map(StepDeadline::says)
+            .distinct()
+            .toList(),
         meetings.stream()
             .map(
                 m ->
@@ -119,9 +124,9 @@ record AgendaForm(
                         said.is("meeting", m.meeting()),
                         notes(m.startsAt())))
             .toList(),
-        called(),
+        isNewMeeting(),
         Parts.of(STARTS, said),
-        FieldError.with(STARTS, wrong),
+        FieldError.messageFor(STARTS, wrong),
         proposed(),
         ChallengeView.of(
             Challenge.unanswered(view.history()),
@@ -129,31 +134,31 @@ record AgendaForm(
             view.reference(),
             ChallengeView.mayAnswer(view)),
         said.is("mode", "remote"),
-        FieldError.with("meeting", wrong),
-        TermsFields.of(said, wrong.stream().anyMatch(FieldError::yields), "", wrong),
+        FieldError.messageFor("meeting", wrong),
+        CommandOptionFields.of(said, wrong.stream().anyMatch(FieldError::yields), "", wrong),
         ErrorSummary.of(wrong));
   }
 
-  List<FieldError> wrong() {
-    List<FieldError> wrong = new ArrayList<>(TermsFields.wrong(said));
-    wrong.addAll(CallForm.wrongWithMode(said));
-    if (!called() && meetings.stream().noneMatch(m -> said.is("meeting", m.meeting()))) {
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(said));
+    wrong.addAll(ScheduleMeetingForm.validateMode(said));
+    if (!isNewMeeting() && meetings.stream().noneMatch(m -> said.is("meeting", m.meeting()))) {
       wrong.add(FieldError.input("meeting", "Choose a meeting"));
     }
-    if (called()) {
-      wrong.addAll(CallForm.wrongWithStart(said));
+    if (isNewMeeting()) {
+      wrong.addAll(ScheduleMeetingForm.validateStart(said));
     }
     return wrong;
   }
 
-  static FieldError wrong(Reason reason) {
+  static FieldError errors(Reason reason) {
     boolean when =
         reason.field().filter(f -> f.equals("startsAt") || f.equals("happened")).isPresent();
     return FieldError.of(reason, when ? "meeting" : "");
   }
 
   /** Whether a new meeting is to be scheduled. */
-  boolean called() {
+  boolean isNewMeeting() {
     return meetings.isEmpty() || said.is("meeting", NEW);
   }
 
@@ -165,12 +170,12 @@ record AgendaForm(
     return said.text("meeting");
   }
 
-  When startsAt() {
-    return Dated.read(STARTS, said).when().orElseThrow();
+  EventTime startsAt() {
+    return DateInput.read(STARTS, said).when().orElseThrow();
   }
 
-  Mode mode() {
-    return said.is("mode", "remote") ? Mode.REMOTE : Mode.IN_ROOM;
+  MeetingMode mode() {
+    return said.is("mode", "remote") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
   }
 
   Command.ListItem item() {

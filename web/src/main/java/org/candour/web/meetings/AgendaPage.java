@@ -1,9 +1,9 @@
 package org.candour.web.meetings;
 
 import java.util.List;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.Question.Parts;
-import org.candour.web.form.TermsFields;
 
 /**
  * View model of the form that sets the meeting for a decision.
@@ -25,11 +25,11 @@ public record AgendaPage(
     boolean called,
     Parts starts,
     String startsError,
-    ProposedDay proposed,
+    MeetingDateWarnings proposed,
     List<ChallengeView> challenges,
     boolean remote,
     String meetingError,
-    TermsFields manner,
+    CommandOptionFields manner,
     ErrorSummary wrong) {
   /**
    * A meeting that is already scheduled.

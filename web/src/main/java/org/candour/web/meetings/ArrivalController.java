@@ -18,14 +18,14 @@ import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.meetings.MeetingView;
 import org.candour.casework.request.Caller;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /** Withdraws an arrival recorded by mistake, after showing the decisions that depend on it. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/arrivals/{place: \\d{1,9}}/withdraw")
@@ -33,8 +33,8 @@ import org.candour.web.shared.Pages;
 @RequestScoped
 public class ArrivalController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -55,25 +55,27 @@ public class ArrivalController {
 
   @POST
   public Response withdraw(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Submitted said = new Submitted(sent);
-    List<FieldError> wrong = TermsFields.wrong(said);
+    FormData formData = new FormData(sent);
+    List<FieldError> wrong = CommandOptionFields.validate(formData);
     if (!wrong.isEmpty()) {
       return show(422, open(security), wrong);
     }
-    if (!TermsFields.restsOnWhatWasSeen(said)) {
-      return show(428, open(security), List.of(TermsFields.unseen()));
+    if (!CommandOptionFields.hasVersionTag(formData)) {
+      return show(428, open(security), List.of(CommandOptionFields.missingVersionError()));
     }
     Command.OnMeeting command = new Command.CorrectAttendance(place);
     return OutcomePage.of(
         casework
             .meetings()
-            .on(
-                PageCallers.who(partnership, security),
+            .execute(
+                PageCallerResolver.tenantUser(partnership, security),
                 body,
                 meeting,
                 command,
-                TermsFields.terms(said)),
-        done -> Pages.goTo(MeetingPage.address(done.caller(), body, meeting), Done.WITHDRAWN),
+                CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                MeetingPage.address(done.caller(), body, meeting), FlashMessage.WITHDRAWN),
         (status, reasons) ->
             show(status, open(security), reasons.stream().map(r -> FieldError.of(r, "")).toList()));
   }
@@ -81,17 +83,17 @@ public class ArrivalController {
   private Response show(int status, MeetingView view, List<FieldError> wrong) {
     Caller caller = view.caller();
     String address = MeetingPage.address(caller, body, meeting);
-    Arrivals arrivals = new Arrivals(view, address);
-    Arrivals.Row arrival = arrivals.find(place).orElseThrow(NotFoundException::new);
+    MeetingArrivals arrivals = new MeetingArrivals(view, address);
+    MeetingArrivals.Row arrival = arrivals.find(place).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "meetings/withdraw.vm",
-        MeetingPage.below(caller, view, "Withdraw an arrival").failing(!wrong.isEmpty()),
+        MeetingPage.subpage(caller, view, "Withdraw an arrival").failing(!wrong.isEmpty()),
         new ArrivalPage(
             view.standing().bodyName() + ", " + view.standing().startsAt().words(),
             arrival.name(),
             arrival.says(),
-            arrivals.decided(),
+            arrivals.decidedCases(),
             arrival.href(),
             address,
             view.tag(),

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.candour.body.Attendee;
 import org.candour.casework.meetings.MeetingView;
-import org.candour.engine.meetings.MeetingStanding.ItemStanding;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.tenancy.PersonId;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 
 /**
  * Shows who chairs a meeting and who may take the chair.
@@ -22,16 +22,16 @@ public record ChairPanel(String now, List<String> says, List<Choice> people, Str
   /** An attendee and the items that they may chair. */
   public record Choice(String id, String name, String may, boolean picked) {}
 
-  static ChairPanel of(MeetingView view, Submitted said, List<FieldError> wrong) {
+  static ChairPanel of(MeetingView view, FormData formData, List<FieldError> wrong) {
     return new ChairPanel(
-        view.standing().chair().map(p -> name(view, p)).orElse(""),
+        view.standing().chair().map(person -> name(view, person)).orElse(""),
         says(view),
         view.standing().present().stream()
             .map(Attendee::person)
             .distinct()
-            .map(p -> choice(view, p, said))
+            .map(person -> choice(view, person, formData))
             .toList(),
-        FieldError.with(FIELD, wrong));
+        FieldError.messageFor(FIELD, wrong));
   }
 
   private static List<String> says(MeetingView view) {
@@ -42,11 +42,11 @@ public record ChairPanel(String now, List<String> says, List<Choice> people, Str
         : view.standing().items().stream().map(i -> title(view, i) + ": " + i.chair()).toList();
   }
 
-  private static Choice choice(MeetingView view, PersonId person, Submitted said) {
+  private static Choice choice(MeetingView view, PersonId person, FormData formData) {
     boolean picked =
-        said.text(FIELD).isEmpty()
+        formData.text(FIELD).isEmpty()
             ? view.standing().chair().filter(person::equals).isPresent()
-            : said.is(FIELD, person.value());
+            : formData.is(FIELD, person.value());
     return new Choice(person.value(), name(view, person), may(view, person), picked);
   }
 

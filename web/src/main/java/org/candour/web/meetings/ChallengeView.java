@@ -5,8 +5,8 @@ import org.candour.casework.cases.CaseView;
 import org.candour.casework.meetings.Challenge;
 import org.candour.casework.request.Caller;
 import org.candour.engine.progress.Offer.Act;
-import org.candour.time.Civil;
-import org.candour.web.cases.CaseHead;
+import org.candour.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
 
 /**
  * A scrutineer's unanswered challenge, as shown to the decision makers.
@@ -22,7 +22,10 @@ public record ChallengeView(String since, String text, String href, boolean answ
   public static boolean mayAnswer(CaseView view) {
     return view.caller().runs()
         || view.theirs().stream()
-            .anyMatch(it -> it.act() == Act.DECIDE || it.act() == Act.SETTLE_DISAGREEMENT);
+            .anyMatch(
+                assignedTask ->
+                    assignedTask.act() == Act.DECIDE
+                        || assignedTask.act() == Act.SETTLE_DISAGREEMENT);
   }
 
   /** Maps the challenges of a case. */
@@ -30,11 +33,11 @@ public record ChallengeView(String since, String text, String href, boolean answ
       List<Challenge> all, Caller caller, String reference, boolean answers) {
     return all.stream()
         .map(
-            its ->
+            challenge ->
                 new ChallengeView(
-                    Civil.words(its.since().day()),
-                    its.text().isEmpty() ? "This text has been erased." : its.text(),
-                    CaseHead.address(caller, reference) + "/scrutiny",
+                    LondonTime.format(challenge.since().day()),
+                    challenge.text().isEmpty() ? "This text has been erased." : challenge.text(),
+                    CaseHeader.url(caller, reference) + "/scrutiny",
                     answers))
         .toList();
   }

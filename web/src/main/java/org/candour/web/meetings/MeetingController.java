@@ -20,20 +20,20 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.meetings.MeetingView;
 import org.candour.casework.request.Caller;
-import org.candour.edge.AtMost;
+import org.candour.edge.MaxBodySize;
 import org.candour.tenancy.PersonId;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.Now;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** The page of a meeting: who is present, and whether each item can be decided. */
@@ -42,9 +42,9 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class MeetingController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
-  @Inject Now now;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
 
   @PathParam("partnership")
   String partnership = "";
@@ -62,8 +62,8 @@ public class MeetingController {
     Caller caller = view.caller();
     return pages.show(
         "meetings/meeting.vm",
-        MeetingPage.frame(caller, view).saying(Done.words(done)),
-        new MeetingPages(view, caller, Submitted.nothing()).page(List.of(), now.instant()));
+        MeetingPage.layout(caller, view).withBanner(FlashMessage.textFor(done)),
+        new MeetingPageFactory(view, caller, FormData.empty()).page(List.of(), now.instant()));
   }
 
   /**
@@ -75,7 +75,7 @@ public class MeetingController {
   public Response form(@Context UriInfo asked, @Context SecurityContext security) {
     Caller caller = open(security).caller();
     return Response.seeOther(
-            UriBuilder.fromPath(address(caller))
+            UriBuilder.fromPath(url(caller))
                 .replaceQuery(asked.getRequestUri().getRawQuery())
                 .build())
         .build();
@@ -91,88 +91,94 @@ public class MeetingController {
       MultivaluedMap<String, String> form, @Context SecurityContext security) {
     MeetingView view = open(security);
     Caller caller = view.caller();
-    Submitted said = new Submitted(form);
-    Attendance attendance = new Attendance(view, said);
-    Terms terms = attendance.terms();
-    List<FieldError> wrong = new ArrayList<>(attendance.wrong());
+    FormData formData = new FormData(form);
+    AttendanceForm attendance = new AttendanceForm(view, formData);
+    CommandOptions terms = attendance.terms();
+    List<FieldError> wrong = new ArrayList<>(attendance.validate());
     if (!wrong.isEmpty()) {
-      return again(422, security, said, wrong);
+      return showErrors(422, security, formData, wrong);
     }
-    for (Attendance.Change change : attendance.changes()) {
-      OutcomePage.against(
-              casework.meetings().on(caller.who(), body, meeting, change.command(), terms))
+    for (AttendanceForm.Change change : attendance.changes()) {
+      OutcomePage.refusalReasons(
+              casework.meetings().execute(caller.who(), body, meeting, change.command(), terms))
           .forEach(r -> wrong.add(FieldError.of(r, change.control())));
     }
     return wrong.isEmpty()
-        ? Pages.goTo(address(caller), Done.ATTENDANCE)
-        : again(422, security, said, wrong);
+        ? PageResponses.redirectTo(url(caller), FlashMessage.ATTENDANCE)
+        : showErrors(422, security, formData, wrong);
   }
 
   /** Records that an attendee takes the chair. */
   @POST
   @Path("chair")
   public Response chair(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    Submitted said = new Submitted(form);
-    Optional<PersonId> person = said.person(ChairPanel.FIELD);
+    FormData formData = new FormData(form);
+    Optional<PersonId> person = formData.person(ChairPanel.FIELD);
     if (person.isEmpty()) {
-      return again(
+      return showErrors(
           422,
           security,
-          said,
+          formData,
           List.of(FieldError.input(ChairPanel.FIELD, "Choose who is in the chair")));
     }
     Command.OnMeeting command = new Command.TakeChair(person.get());
-    Terms terms = new Attendance(open(security), said).terms();
-    return record(security, said, command, terms, Done.CHAIR, ChairPanel.FIELD);
+    CommandOptions terms = new AttendanceForm(open(security), formData).terms();
+    return record(security, formData, command, terms, FlashMessage.CHAIR, ChairPanel.FIELD);
   }
 
   @POST
   @Path("interest")
   public Response interest(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    Submitted said = new Submitted(form);
-    String item = said.text("item");
+    FormData formData = new FormData(form);
+    String item = formData.text("item");
     String control = "person-" + item;
-    Optional<PersonId> person = said.person("person");
+    Optional<PersonId> person = formData.person("person");
     if (person.isEmpty()) {
-      return again(
-          422, security, said, List.of(FieldError.input(control, "Choose who has an interest")));
+      return showErrors(
+          422,
+          security,
+          formData,
+          List.of(FieldError.input(control, "Choose who has an interest")));
     }
     Command.OnMeeting command = new Command.DeclareInterest(item, person.get());
-    return record(security, said, command, Terms.now(), Done.INTEREST, control);
+    return record(
+        security, formData, command, CommandOptions.now(), FlashMessage.INTEREST, control);
   }
 
   /** Records an expected attendee's reply to the invitation. */
   @POST
   @Path("coming")
   public Response coming(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    Submitted said = new Submitted(form);
-    List<FieldError> wrong = ComingPanel.wrong(said);
+    FormData formData = new FormData(form);
+    List<FieldError> wrong = RsvpPanel.validate(formData);
     return wrong.isEmpty()
         ? record(
             security,
-            said,
-            ComingPanel.answer(said),
-            Terms.now(),
-            Done.INVITATION_ANSWERED,
-            ComingPanel.COMES)
-        : again(422, security, said, wrong);
+            formData,
+            RsvpPanel.replyCommand(formData),
+            CommandOptions.now(),
+            FlashMessage.INVITATION_ANSWERED,
+            RsvpPanel.COMES)
+        : showErrors(422, security, formData, wrong);
   }
 
   /** Sets the link for joining online. */
   @POST
   @Path("link")
   public Response link(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    Submitted said = new Submitted(form);
-    Command.OnMeeting command = new Command.LinkMeeting(said.text(ComingPanel.LINK));
-    return record(security, said, command, Terms.now(), Done.LINKED, ComingPanel.LINK);
+    FormData formData = new FormData(form);
+    Command.OnMeeting command = new Command.LinkMeeting(formData.text(RsvpPanel.LINK));
+    return record(
+        security, formData, command, CommandOptions.now(), FlashMessage.LINKED, RsvpPanel.LINK);
   }
 
   /** Invites a person to one item. */
   @POST
   @Path("invite")
   public Response invite(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    Submitted said = new Submitted(form);
-    return guest(said, security, person -> new Command.Invite(said.text("item"), person));
+    FormData formData = new FormData(form);
+    return changeInvitation(
+        formData, security, person -> new Command.Invite(formData.text("item"), person));
   }
 
   /** Ends a person's invitation to an item. */
@@ -180,104 +186,123 @@ public class MeetingController {
   @Path("end-invitation")
   public Response endInvitation(
       MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    Submitted said = new Submitted(form);
-    return guest(said, security, person -> new Command.EndInvitation(said.text("item"), person));
+    FormData formData = new FormData(form);
+    return changeInvitation(
+        formData, security, person -> new Command.EndInvitation(formData.text("item"), person));
   }
 
-  private Response guest(
-      Submitted said, SecurityContext security, Function<PersonId, Command.OnMeeting> command) {
-    String control = "guest-" + said.text("item");
-    Optional<PersonId> person = said.person("person");
+  private Response changeInvitation(
+      FormData formData, SecurityContext security, Function<PersonId, Command.OnMeeting> command) {
+    String control = "guest-" + formData.text("item");
+    Optional<PersonId> person = formData.person("person");
     if (person.isEmpty()) {
-      return again(
-          422, security, said, List.of(FieldError.input(control, "Choose who is invited")));
+      return showErrors(
+          422, security, formData, List.of(FieldError.input(control, "Choose who is invited")));
     }
-    return record(security, said, command.apply(person.get()), Terms.now(), Done.INVITED, control);
+    return record(
+        security,
+        formData,
+        command.apply(person.get()),
+        CommandOptions.now(),
+        FlashMessage.INVITED,
+        control);
   }
 
   /** Executes the command, showing any refusal at the given control. */
   private Response record(
       SecurityContext security,
-      Submitted said,
+      FormData formData,
       Command.OnMeeting command,
-      Terms terms,
-      Done done,
+      CommandOptions terms,
+      FlashMessage done,
       String control) {
     return OutcomePage.of(
         casework
             .meetings()
-            .on(PageCallers.who(partnership, security), body, meeting, command, terms),
-        after -> Pages.goTo(address(after.caller()), done),
+            .execute(
+                PageCallerResolver.tenantUser(partnership, security),
+                body,
+                meeting,
+                command,
+                terms),
+        after -> PageResponses.redirectTo(url(after.caller()), done),
         (status, reasons) ->
-            again(
+            showErrors(
                 status,
                 security,
-                said,
+                formData,
                 reasons.stream().map(r -> FieldError.of(r, control)).toList()));
   }
 
   /** Shows the form that reschedules or cancels the meeting. */
   @GET
   @Path("{change: move|call-off}")
-  public Response changing(@PathParam("change") String change, @Context SecurityContext security) {
-    return changing(200, ChangeForm.Kind.of(change), security, Submitted.nothing(), List.of());
+  public Response showChangeForm(
+      @PathParam("change") String change, @Context SecurityContext security) {
+    return showChangeForm(
+        200, MeetingChangeForm.Kind.of(change), security, FormData.empty(), List.of());
   }
 
   /** Reschedules or cancels the meeting. Warnings about a new date are shown first. */
   @POST
   @Path("{change: move|call-off}")
-  @AtMost(SentForm.NARRATIVES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response change(
       @PathParam("change") String change,
       MultivaluedMap<String, String> form,
       @Context SecurityContext security) {
-    ChangeForm.Kind kind = ChangeForm.Kind.of(change);
-    Submitted said = new Submitted(form);
-    ChangeForm filled = new ChangeForm(kind, open(security), said);
-    List<FieldError> wrong = filled.wrong();
-    if (!wrong.isEmpty() || filled.asksFirst(casework)) {
-      return changing(wrong.isEmpty() ? 200 : 422, kind, security, said, wrong);
+    MeetingChangeForm.Kind kind = MeetingChangeForm.Kind.of(change);
+    FormData formData = new FormData(form);
+    MeetingChangeForm filled = new MeetingChangeForm(kind, open(security), formData);
+    List<FieldError> wrong = filled.validate();
+    if (!wrong.isEmpty() || filled.needsConfirmation(casework)) {
+      return showChangeForm(wrong.isEmpty() ? 200 : 422, kind, security, formData, wrong);
     }
     return OutcomePage.of(
         casework
             .meetings()
-            .on(
-                PageCallers.who(partnership, security),
+            .execute(
+                PageCallerResolver.tenantUser(partnership, security),
                 body,
                 meeting,
                 filled.command(),
-                TermsFields.terms(said)),
-        after -> Pages.goTo(address(after.caller()), Done.RECORDED),
+                CommandOptionFields.options(formData)),
+        after -> PageResponses.redirectTo(url(after.caller()), FlashMessage.RECORDED),
         (status, reasons) ->
-            changing(status, kind, security, said, reasons.stream().map(kind::wrong).toList()));
+            showChangeForm(
+                status,
+                kind,
+                security,
+                formData,
+                reasons.stream().map(kind::toFieldError).toList()));
   }
 
-  private Response changing(
+  private Response showChangeForm(
       int status,
-      ChangeForm.Kind kind,
+      MeetingChangeForm.Kind kind,
       SecurityContext security,
-      Submitted said,
+      FormData formData,
       List<FieldError> wrong) {
     MeetingView view = open(security);
     return pages.show(
         status,
         "meetings/change.vm",
-        MeetingPage.below(view.caller(), view, kind.title()).failing(!wrong.isEmpty()),
-        new ChangeForm(kind, view, said).page(wrong, casework));
+        MeetingPage.subpage(view.caller(), view, kind.title()).failing(!wrong.isEmpty()),
+        new MeetingChangeForm(kind, view, formData).page(wrong, casework));
   }
 
-  private Response again(
-      int status, SecurityContext security, Submitted said, List<FieldError> wrong) {
+  private Response showErrors(
+      int status, SecurityContext security, FormData formData, List<FieldError> wrong) {
     MeetingView view = open(security);
     Caller caller = view.caller();
     return pages.show(
         status,
         "meetings/meeting.vm",
-        MeetingPage.frame(caller, view).failing(true),
-        new MeetingPages(view, caller, said).page(wrong, now.instant()));
+        MeetingPage.layout(caller, view).failing(true),
+        new MeetingPageFactory(view, caller, formData).page(wrong, now.instant()));
   }
 
-  private String address(Caller caller) {
+  private String url(Caller caller) {
     return MeetingPage.address(caller, body, meeting);
   }
 

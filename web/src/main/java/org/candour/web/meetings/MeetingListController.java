@@ -16,19 +16,19 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.request.Caller;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.Addresses;
-import org.candour.web.shared.Done;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Now;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 
 /** Lists the meetings of a partnership's bodies, and schedules new ones. */
 @Path("p/{partnership}/meetings")
@@ -36,14 +36,14 @@ import org.candour.web.shared.Pages;
 @RequestScoped
 public class MeetingListController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
-  @Inject Now now;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
 
   @GET
   public Response list(
       @PathParam("partnership") String partnership, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     return pages.show(
         "meetings/meetings.vm",
         Page.of(caller, MenuSection.MEETINGS, "Meetings"),
@@ -56,8 +56,8 @@ public class MeetingListController {
       @PathParam("partnership") String partnership,
       @QueryParam("body") @DefaultValue("") String body,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    return show(200, caller, CallForm.beginning(body), List.of());
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, caller, ScheduleMeetingForm.prefilled(body), List.of());
   }
 
   @POST
@@ -66,14 +66,14 @@ public class MeetingListController {
       @PathParam("partnership") String partnership,
       MultivaluedMap<String, String> form,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(form);
-    CallForm filled = new CallForm(said, caller);
-    if (!filled.wrong().isEmpty()) {
-      return show(422, caller, said, filled.wrong());
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(form);
+    ScheduleMeetingForm filled = new ScheduleMeetingForm(formData, caller);
+    if (!filled.errors().isEmpty()) {
+      return show(422, caller, formData, filled.errors());
     }
-    if (filled.proposed(casework).asks(said)) {
-      return show(200, caller, said, List.of());
+    if (filled.proposed(casework).needsConfirmation(formData)) {
+      return show(200, caller, formData, List.of());
     }
     return OutcomePage.of(
         casework
@@ -83,22 +83,29 @@ public class MeetingListController {
           String id = meeting.standing().meeting();
           if (!filled.link().isEmpty()) {
             Command.OnMeeting link = new Command.LinkMeeting(filled.link());
-            casework.meetings().on(caller.who(), filled.body(), id, link, Terms.now());
+            casework
+                .meetings()
+                .execute(caller.who(), filled.body(), id, link, CommandOptions.now());
           }
-          return Pages.goTo(MeetingPage.address(caller, filled.body(), id), Done.CALLED);
+          return PageResponses.redirectTo(
+              MeetingPage.address(caller, filled.body(), id), FlashMessage.CALLED);
         },
         (status, reasons) ->
-            show(status, caller, said, reasons.stream().map(CallForm::wrong).toList()));
+            show(
+                status,
+                caller,
+                formData,
+                reasons.stream().map(ScheduleMeetingForm::errors).toList()));
   }
 
-  private Response show(int status, Caller caller, Submitted said, List<FieldError> wrong) {
-    String list = Addresses.of("p", caller.who().partnership().value(), "meetings");
-    CallForm filled = new CallForm(said, caller);
+  private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
+    String list = Urls.of("p", caller.who().partnership().value(), "meetings");
+    ScheduleMeetingForm filled = new ScheduleMeetingForm(formData, caller);
     return pages.show(
         status,
         "meetings/call.vm",
         Page.of(caller, MenuSection.MEETINGS, "Set a meeting")
-            .under(Link.to("Meetings", list))
+            .withBreadcrumbs(Link.to("Meetings", list))
             .failing(!wrong.isEmpty()),
         filled.page(wrong, filled.proposed(casework)));
   }

@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists.MeetingRow;
+import org.candour.casework.request.ListRows.MeetingRow;
 import org.candour.web.meetings.bodies.BodyPage;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
+import org.candour.web.shared.Urls;
 
 /**
  * View model of the meeting list.
@@ -20,7 +20,7 @@ public record MeetingListPage(
   public record Row(String body, String when, String href, String items) {}
 
   static MeetingListPage of(List<MeetingRow> all, Caller caller, Instant now) {
-    String base = Addresses.of("p", caller.who().partnership().value(), "meetings");
+    String base = Urls.of("p", caller.who().partnership().value(), "meetings");
     Comparator<MeetingRow> soonest = Comparator.comparing(m -> m.startsAt().start());
     return new MeetingListPage(
         base + "/call",
@@ -31,22 +31,22 @@ public record MeetingListPage(
             .map(m -> row(m, base))
             .toList(),
         caller.framework().bodies().values().stream()
-            .map(its -> its.body())
-            .map(body -> Link.to(body.name(), BodyPage.address(caller, body.id())))
+            .map(constitution -> constitution.body())
+            .map(body -> Link.to(body.name(), BodyPage.url(caller, body.id())))
             .toList(),
-        Addresses.of("p", caller.who().partnership().value(), "duties"));
+        Urls.of("p", caller.who().partnership().value(), "duties"));
   }
 
   /** Whether the meeting's day is over. */
   private static boolean past(MeetingRow meeting, Instant now) {
-    return !now.isBefore(org.candour.time.Civil.endOf(meeting.startsAt().day()));
+    return !now.isBefore(org.candour.time.LondonTime.endOf(meeting.startsAt().day()));
   }
 
   private static Row row(MeetingRow m, String base) {
     return new Row(
         m.bodyName(),
         m.startsAt().words(m.closed()),
-        base + Addresses.of(m.body(), m.meeting()),
+        base + Urls.of(m.body(), m.meeting()),
         m.items() == 0
             ? "Nothing on the agenda"
             : m.items() == 1 ? "1 item" : m.items() + " items");

@@ -6,10 +6,10 @@ import org.candour.casework.request.Caller;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.Question.Pick;
 import org.candour.web.meetings.bodies.BodyPage;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
+import org.candour.web.shared.Urls;
 
 /**
  * View model of a meeting.
@@ -43,15 +43,15 @@ public record MeetingPage(
     boolean hasFiles,
     boolean hasMinutes,
     boolean runs,
-    ComingPanel coming,
-    List<ItemPanel> items,
+    RsvpPanel coming,
+    List<AgendaItemPanel> items,
     List<BodyPage.Item> agenda,
     String bodyAddress,
     List<Person> members,
     List<Person> others,
     int othersHere,
     List<String> left,
-    List<Arrivals.Row> arrivals,
+    List<MeetingArrivals.Row> arrivals,
     ChairPanel chair,
     ErrorSummary wrong) {
   /**
@@ -65,29 +65,29 @@ public record MeetingPage(
 
   /** Returns the URL of a meeting. */
   public static String address(Caller caller, String body, String meeting) {
-    return Addresses.of("p", caller.who().partnership().value(), "meetings", body, meeting);
+    return Urls.of("p", caller.who().partnership().value(), "meetings", body, meeting);
   }
 
-  static Page frame(Caller caller, MeetingView view) {
+  static Page layout(Caller caller, MeetingView view) {
     return Page.of(
             caller,
             MenuSection.MEETINGS,
             view.standing().bodyName() + ", " + view.standing().startsAt().words())
-        .under(list(caller));
+        .withBreadcrumbs(list(caller));
   }
 
   /** Returns the layout of a subpage of a meeting. */
-  public static Page below(Caller caller, MeetingView view, String title) {
+  public static Page subpage(Caller caller, MeetingView view, String title) {
     String own = address(caller, view.standing().body(), view.standing().meeting());
-    return below(caller, Link.to(view.standing().bodyName(), own), title);
+    return subpage(caller, Link.to(view.standing().bodyName(), own), title);
   }
 
   /** Returns the layout of a subpage of the linked meeting. */
-  public static Page below(Caller caller, Link meeting, String title) {
-    return Page.of(caller, MenuSection.MEETINGS, title).under(list(caller), meeting);
+  public static Page subpage(Caller caller, Link meeting, String title) {
+    return Page.of(caller, MenuSection.MEETINGS, title).withBreadcrumbs(list(caller), meeting);
   }
 
   private static Link list(Caller caller) {
-    return Link.to("Meetings", Addresses.of("p", caller.who().partnership().value(), "meetings"));
+    return Link.to("Meetings", Urls.of("p", caller.who().partnership().value(), "meetings"));
   }
 }

@@ -2,11 +2,11 @@ package org.candour.web.meetings;
 
 import java.util.List;
 import org.candour.body.Attendee;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.body.Seat;
 import org.candour.casework.meetings.MeetingView;
-import org.candour.engine.meetings.MeetingStanding.ItemStanding;
-import org.candour.quorum.Need;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.quorum.QuorumRequirement;
 import org.candour.quorum.QuorumVerdict;
 
 /**
@@ -27,7 +27,7 @@ public record SeatBox(String name, String look, String words) {
         : item.quorum().needs().stream().map(SeatBox::need).toList();
   }
 
-  private static SeatBox need(Need need) {
+  private static SeatBox need(QuorumRequirement need) {
     String words =
         need.needed() == 1
             ? need.met() ? "Here" : "Missing"
@@ -44,7 +44,8 @@ public record SeatBox(String name, String look, String words) {
         item.sitting().present().stream()
             .filter(a -> a.seat().filter(seat.id()::equals).isPresent())
             .toList();
-    String online = sits.stream().allMatch(a -> a.mode() == Mode.REMOTE) ? "Here, online" : "Here";
+    String online =
+        sits.stream().allMatch(a -> a.mode() == MeetingMode.REMOTE) ? "Here, online" : "Here";
     return new SeatBox(
         seat.name(), sits.isEmpty() ? "free" : "taken", sits.isEmpty() ? empty(seat) : online);
   }

@@ -17,21 +17,21 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Terms;
 import org.candour.casework.minutes.MinutesPaper;
 import org.candour.casework.minutes.MinutesPart;
 import org.candour.casework.minutes.MinutesView;
-import org.candour.edge.AtMost;
+import org.candour.edge.MaxBodySize;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.Addresses;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 import org.jspecify.annotations.Nullable;
 
 /** Shows, edits, sends and confirms the minutes of a meeting. */
@@ -42,7 +42,7 @@ public class MinutesController {
   private static final String TEXT = "text";
 
   @Inject Casework casework;
-  @Inject Pages pages;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -56,58 +56,59 @@ public class MinutesController {
   @GET
   public Response newest(
       @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(200, Optional.empty(), security, Submitted.nothing(), List.of(), done);
+    return show(200, Optional.empty(), security, FormData.empty(), List.of(), done);
   }
 
   @GET
   @Path("versions/{version: [0-9]{1,6}}")
   public Response version(@PathParam("version") int version, @Context SecurityContext security) {
-    return show(200, Optional.of(version), security, Submitted.nothing(), List.of(), null);
+    return show(200, Optional.of(version), security, FormData.empty(), List.of(), null);
   }
 
   private Response show(
       int status,
       Optional<Integer> version,
       SecurityContext security,
-      Submitted said,
+      FormData formData,
       List<FieldError> wrong,
       @Nullable String done) {
     MinutesView view = open(version, security);
     return pages.show(
         status,
         "minutes/minutes.vm",
-        MinutesPage.frame(view, MinutesPaper.title(view))
+        MinutesPage.layout(view, MinutesPaper.title(view))
             .failing(!wrong.isEmpty())
-            .saying(Done.words(done)),
-        MinutesPage.of(view, said, wrong));
+            .withBanner(FlashMessage.textFor(done)),
+        MinutesPage.of(view, formData, wrong));
   }
 
   /** Sends, confirms or returns the minutes, according to the {@code do} field. */
   @POST
-  @AtMost(SentForm.NARRATIVES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response act(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     open(Optional.empty(), security);
-    Submitted said = new Submitted(form);
-    boolean sends = said.is("do", "send");
-    boolean confirms = said.is("do", "confirm");
+    FormData formData = new FormData(form);
+    boolean sends = formData.is("do", "send");
+    boolean confirms = formData.is("do", "confirm");
     Command.OnMinutes command =
         sends
-            ? new Command.SendMinutes(said.person("chair"))
-            : new Command.AnswerMinutes(place(said), confirms, confirms ? "" : said.text("reason"));
+            ? new Command.SendMinutes(formData.person("chair"))
+            : new Command.AnswerMinutes(
+                place(formData), confirms, confirms ? "" : formData.text("reason"));
     return OutcomePage.of(
-        on(security, command),
+        execute(security, command),
         view ->
-            Pages.goTo(
+            PageResponses.redirectTo(
                 MinutesPage.address(view),
                 sends
-                    ? Done.MINUTES_SENT
-                    : confirms ? Done.MINUTES_CONFIRMED : Done.MINUTES_RETURNED),
+                    ? FlashMessage.MINUTES_SENT
+                    : confirms ? FlashMessage.MINUTES_CONFIRMED : FlashMessage.MINUTES_RETURNED),
         (status, reasons) ->
             show(
                 status,
                 Optional.empty(),
                 security,
-                said,
+                formData,
                 reasons.stream()
                     .map(
                         reason ->
@@ -117,8 +118,8 @@ public class MinutesController {
                 null));
   }
 
-  private static long place(Submitted said) {
-    String place = said.text("place");
+  private static long place(FormData formData) {
+    String place = formData.text("place");
     return place.matches("[0-9]{1,18}") ? Long.parseLong(place) : 0;
   }
 
@@ -129,24 +130,25 @@ public class MinutesController {
   @Path("parts/{part}")
   public Response part(@PathParam("part") String part, @Context SecurityContext security) {
     MinutesView view = draft(security);
-    MinutesPart its = part(view, part);
-    return part(200, view, its, its.text(), "", List.of());
+    MinutesPart minutesPart = part(view, part);
+    return part(200, view, minutesPart, minutesPart.text(), "", List.of());
   }
 
   @POST
   @Path("parts/{part}")
-  @AtMost(SentForm.NARRATIVES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response write(
       @PathParam("part") String part,
       MultivaluedMap<String, String> form,
       @Context SecurityContext security) {
-    Submitted said = new Submitted(form);
+    FormData formData = new FormData(form);
     part(draft(security), part);
     Outcome<MinutesView> outcome =
-        on(security, new Command.WriteMinutes(part, said.text(TEXT), said.text("seen")));
+        execute(
+            security, new Command.WriteMinutes(part, formData.text(TEXT), formData.text("seen")));
     return OutcomePage.of(
         outcome,
-        view -> Pages.goTo(MinutesPage.address(view), Done.MINUTES_WRITTEN),
+        view -> PageResponses.redirectTo(MinutesPage.address(view), FlashMessage.MINUTES_WRITTEN),
         (status, reasons) -> {
           MinutesView view = draft(security);
           MinutesPart now = part(view, part);
@@ -154,7 +156,7 @@ public class MinutesController {
               status,
               view,
               now,
-              said.text(TEXT),
+              formData.text(TEXT),
               outcome instanceof Outcome.Changed<MinutesView> ? now.text() : "",
               reasons.stream().map(reason -> FieldError.of(reason, TEXT)).toList());
         });
@@ -171,16 +173,16 @@ public class MinutesController {
     return pages.show(
         status,
         "minutes/part.vm",
-        MinutesPage.frame(view, "Notes: " + part.title()).failing(!wrong.isEmpty()),
+        MinutesPage.layout(view, "Notes: " + part.title()).failing(!wrong.isEmpty()),
         new MinutesPartPage(
             MinutesPaper.title(view),
             MinutesPage.part(part, view, address),
-            address + Addresses.of("parts", part.id()),
+            address + Urls.of("parts", part.id()),
             MinutesPage.version(address, view.version()),
             text,
-            part.mark(),
+            part.versionTag(),
             meanwhile,
-            FieldError.with(TEXT, wrong),
+            FieldError.messageFor(TEXT, wrong),
             ErrorSummary.of(wrong)));
   }
 
@@ -202,13 +204,18 @@ public class MinutesController {
   private MinutesView open(Optional<Integer> version, SecurityContext security) {
     return casework
         .minutes()
-        .view(PageCallers.who(partnership, security), body, meeting, version)
+        .view(PageCallerResolver.tenantUser(partnership, security), body, meeting, version)
         .orElseThrow(NotFoundException::new);
   }
 
-  private Outcome<MinutesView> on(SecurityContext security, Command.OnMinutes command) {
+  private Outcome<MinutesView> execute(SecurityContext security, Command.OnMinutes command) {
     return casework
         .minutes()
-        .on(PageCallers.who(partnership, security), body, meeting, command, Terms.now());
+        .execute(
+            PageCallerResolver.tenantUser(partnership, security),
+            body,
+            meeting,
+            command,
+            CommandOptions.now());
   }
 }

@@ -19,20 +19,20 @@ import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.minutes.MinutesPaper;
 import org.candour.casework.minutes.MinutesPart;
 import org.candour.casework.minutes.MinutesView;
-import org.candour.edge.AtMost;
-import org.candour.time.Civil;
+import org.candour.edge.MaxBodySize;
+import org.candour.time.LondonTime;
 import org.candour.web.erasure.ErasureForm;
 import org.candour.web.erasure.ErasureForm.Answer;
-import org.candour.web.erasure.ErasureForm.Ground;
 import org.candour.web.erasure.ErasureForm.NextPage;
+import org.candour.web.erasure.ErasureForm.Subject;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /**
  * Erases notes from minutes that have been sent. Text generated from the journal is erased at its
@@ -43,7 +43,7 @@ import org.candour.web.shared.SentForm;
 @RequestScoped
 public class MinutesErasureController {
   @Inject Casework casework;
-  @Inject Pages pages;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -60,16 +60,16 @@ public class MinutesErasureController {
   @GET
   public Response form(@Context SecurityContext security) {
     MinutesView view = open(security);
-    return show(NextPage.first(), view, form(view, Submitted.nothing()));
+    return show(NextPage.first(), view, form(view, FormData.empty()));
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     MinutesView view = open(security);
-    Submitted said = new Submitted(sent);
-    ErasureForm form = form(view, said);
+    FormData formData = new FormData(sent);
+    ErasureForm form = form(view, formData);
     Optional<NextPage> next = form.next();
     if (next.isPresent()) {
       return show(next.get(), view, form);
@@ -77,15 +77,24 @@ public class MinutesErasureController {
     return OutcomePage.of(
         casework
             .meetings()
-            .on(view.caller().who(), body, meeting, form.command(), TermsFields.terms(said)),
-        done -> Pages.goTo(MinutesPage.address(view), Done.ERASED),
-        (status, reasons) -> show(NextPage.against(status, reasons), view, form(view, said)));
+            .execute(
+                view.caller().who(),
+                body,
+                meeting,
+                form.command(),
+                CommandOptionFields.options(formData)),
+        done -> PageResponses.redirectTo(MinutesPage.address(view), FlashMessage.ERASED),
+        (status, reasons) -> show(NextPage.refused(status, reasons), view, form(view, formData)));
   }
 
   private MinutesView open(SecurityContext security) {
     return casework
         .minutes()
-        .view(PageCallers.who(partnership, security), body, meeting, Optional.of(version))
+        .view(
+            PageCallerResolver.tenantUser(partnership, security),
+            body,
+            meeting,
+            Optional.of(version))
         .filter(MinutesView::erases)
         .orElseThrow(NotFoundException::new);
   }
@@ -94,7 +103,7 @@ public class MinutesErasureController {
     return pages.show(
         next.status(),
         next.template(),
-        MinutesPage.frame(view, "Erase notes").failing(!next.wrong().isEmpty()),
+        MinutesPage.layout(view, "Erase notes").failing(!next.wrong().isEmpty()),
         form.page(
             next,
             command ->
@@ -104,22 +113,22 @@ public class MinutesErasureController {
                         view.caller().who(), new ErasureScope.Meeting(body, meeting), command)));
   }
 
-  private static ErasureForm form(MinutesView view, Submitted said) {
+  private static ErasureForm form(MinutesView view, FormData formData) {
     MinutesView.Sending sent = view.sent().orElseThrow(NotFoundException::new);
     String address = MinutesPage.version(MinutesPage.address(view), view.version());
     return new ErasureForm(
-        new Ground(
+        new Subject(
             view.bodyName(),
             sent.place(),
             MinutesPaper.title(view),
-            "Sent on " + Civil.words(sent.at()),
+            "Sent on " + LondonTime.format(sent.at()),
             "What the record says stays.",
             "If they are only wrong, correct the minutes.",
             address + "/erase",
             address,
             ""),
         answers(view, sent.place()),
-        said);
+        formData);
   }
 
   private static List<Answer> answers(MinutesView view, long place) {

@@ -13,14 +13,14 @@ import org.candour.printing.Passage;
 import org.candour.web.erasure.StoredDataForm;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.form.Submitted;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.packs.PackPage;
 import org.candour.web.packs.PackPage.Block;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.Page;
+import org.candour.web.shared.Urls;
 
 /**
  * Minutes as their page shows them.
@@ -74,7 +74,7 @@ public record MinutesPage(
       String by,
       String edit) {}
 
-  static MinutesPage of(MinutesView view, Submitted said, List<FieldError> wrong) {
+  static MinutesPage of(MinutesView view, FormData formData, List<FieldError> wrong) {
     String address = address(view);
     return new MinutesPage(
         MinutesPaper.title(view),
@@ -88,8 +88,8 @@ public record MinutesPage(
         view.writes(),
         view.confirms(),
         view.sent().map(MinutesView.Sending::place).orElse(0L),
-        view.chairs().stream().map(its -> new Pick(its.id(), its.name(), false)).toList(),
-        corrects(view) ? version(address, view.confirmed() + 1) : "",
+        view.chairs().stream().map(person -> new Pick(person.id(), person.name(), false)).toList(),
+        mayCorrect(view) ? version(address, view.confirmed() + 1) : "",
         view.erases() ? version(address, view.version()) + "/erase" : "",
         view.caller().runs()
             ? StoredDataForm.url(
@@ -99,12 +99,12 @@ public record MinutesPage(
             .filter(number -> number != view.version())
             .mapToObj(number -> Link.to("Version " + number, version(address, number)))
             .toList(),
-        said.text("reason"),
-        FieldError.with("reason", wrong),
+        formData.text("reason"),
+        FieldError.messageFor("reason", wrong),
         ErrorSummary.of(wrong));
   }
 
-  private static boolean corrects(MinutesView view) {
+  private static boolean mayCorrect(MinutesView view) {
     return view.state() == State.CONFIRMED
         && view.version() == view.confirmed()
         && view.caller().runs()
@@ -124,23 +124,23 @@ public record MinutesPage(
         part.id(),
         part.title(),
         PackPage.blocks(part.says()),
-        PackPage.blocks(part.now().stream().map(MinutesPage::today).toList()),
+        PackPage.blocks(part.now().stream().map(MinutesPage::labelAsCurrent).toList()),
         part.text(),
         part.by(),
-        view.writes() ? address + Addresses.of("parts", part.id()) : "");
+        view.writes() ? address + Urls.of("parts", part.id()) : "");
   }
 
   /** Renames a table of current values, so that no two tables on the page share a name. */
-  private static Passage today(Passage passage) {
-    return passage instanceof Passage.Table its
-        ? new Passage.Table(its.name() + ", as it is now", its.heads(), its.rows())
+  private static Passage labelAsCurrent(Passage passage) {
+    return passage instanceof Passage.Table table
+        ? new Passage.Table(table.name() + ", as it is now", table.heads(), table.rows())
         : passage;
   }
 
   /** Returns the layout of a minutes page. */
-  static Page frame(MinutesView view, String title) {
+  static Page layout(MinutesView view, String title) {
     Caller caller = view.caller();
-    return MeetingPage.below(
+    return MeetingPage.subpage(
         caller,
         Link.to(view.bodyName(), MeetingPage.address(caller, view.body(), view.meeting())),
         title);

@@ -13,22 +13,22 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.people.AccountProfile;
-import org.candour.edge.Broker;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.DemoSignIns;
+import org.candour.edge.OidcLogin;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 import org.candour.edge.SessionCookie;
-import org.candour.edge.SignIns;
-import org.candour.operating.Joining;
-import org.candour.operating.Joining.Invited;
-import org.candour.operating.Joining.Standing;
-import org.candour.signin.Sessions;
+import org.candour.operating.InvitationLinkService;
+import org.candour.operating.InvitationLinkService.InvitationDetails;
+import org.candour.operating.InvitationLinkService.Standing;
+import org.candour.signin.SessionService;
 import org.candour.tenancy.PersonId;
-import org.candour.web.shared.Addresses;
-import org.candour.web.shared.Done;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.WithoutSignIn;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.PublicPage;
+import org.candour.web.shared.Urls;
 
 /**
  * Handles an invitation link to a partnership. A GET changes nothing, because email clients also
@@ -41,11 +41,11 @@ public class JoinController {
   private static final int GONE = 410;
   private static final int REFUSED = 422;
 
-  @Inject Joining joining;
-  @Inject Pages pages;
-  @Inject Sessions sessions;
-  @Inject Broker broker;
-  @Inject Instance<SignIns> demoUsers;
+  @Inject InvitationLinkService joining;
+  @Inject PageResponses pages;
+  @Inject SessionService sessions;
+  @Inject OidcLogin broker;
+  @Inject Instance<DemoSignIns> demoUsers;
 
   @PathParam("opened")
   String id = "";
@@ -54,39 +54,37 @@ public class JoinController {
   String secret = "";
 
   @GET
-  @WithoutSignIn
-  @Paced(Pace.SIGN_IN)
+  @PublicPage
+  @RateLimited(RateLimit.SIGN_IN)
   public Response show(@Context HttpServletRequest request, @Context SecurityContext security) {
     if (security.getUserPrincipal() == null) {
       return show(joining.find(id, secret), GONE, false);
     }
-    PersonId person = PageCallers.person(security);
-    return answer(joining.find(id, secret, person, profile(person, request)), GONE);
+    PersonId person = PageCallerResolver.person(security);
+    return respond(joining.find(id, secret, person, profile(person, request)), GONE);
   }
 
   @POST
-  @Paced(Pace.SIGN_IN)
+  @RateLimited(RateLimit.SIGN_IN)
   public Response join(@Context HttpServletRequest request, @Context SecurityContext security) {
-    PersonId person = PageCallers.person(security);
-    Invited invited = joining.join(id, secret, person, profile(person, request));
+    PersonId person = PageCallerResolver.person(security);
+    InvitationDetails invited = joining.join(id, secret, person, profile(person, request));
     if (invited.standing() == Standing.WAITING) {
-      return Pages.goTo(Addresses.of("join", id, secret));
+      return PageResponses.redirectTo(Urls.of("join", id, secret));
     }
     if (invited.standing() == Standing.OPEN) {
       return invited.first()
-          ? Pages.goTo(Addresses.of("p", id, "policy", "tasks"))
-          : Pages.goTo(
-              Addresses.of("p", id, "people", "person")
-                  + "?who="
-                  + Addresses.encoded(person.value()),
-              Done.JOINED);
+          ? PageResponses.redirectTo(Urls.of("p", id, "policy", "tasks"))
+          : PageResponses.redirectTo(
+              Urls.of("p", id, "people", "person") + "?who=" + Urls.encode(person.value()),
+              FlashMessage.JOINED);
     }
-    return answer(invited, REFUSED);
+    return respond(invited, REFUSED);
   }
 
   /** Read from the ID token in the session, so that no readable copy of the address is stored. */
   private AccountProfile profile(PersonId person, HttpServletRequest request) {
-    if (demoUsers.isResolvable() && demoUsers.get().invented(person.value())) {
+    if (demoUsers.isResolvable() && demoUsers.get().isDemoUser(person.value())) {
       return AccountProfile.DEMO;
     }
     return SessionCookie.in(request)
@@ -99,14 +97,14 @@ public class JoinController {
    * Redirects a user who has already joined by this link to their work list, and otherwise shows
    * the page.
    */
-  private Response answer(Invited invited, int otherwise) {
+  private Response respond(InvitationDetails invited, int otherwise) {
     return invited.standing() == Standing.IN
-        ? Pages.goTo(Addresses.of("p", id, "work"))
+        ? PageResponses.redirectTo(Urls.of("p", id, "work"))
         : show(invited, otherwise, true);
   }
 
-  private Response show(Invited invited, int otherwise, boolean signedIn) {
-    JoinPage page = JoinPage.of(invited, Addresses.of("join", id, secret), signedIn);
+  private Response show(InvitationDetails invited, int otherwise, boolean signedIn) {
+    JoinPage page = JoinPage.of(invited, Urls.of("join", id, secret), signedIn);
     return pages.show(
         invited.standing() == Standing.OPEN || invited.standing() == Standing.WAITING
             ? 200

@@ -3,8 +3,8 @@ package org.candour.web.operator;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.candour.operating.Joining.Invited;
-import org.candour.operating.Joining.Standing;
+import org.candour.operating.InvitationLinkService.InvitationDetails;
+import org.candour.operating.InvitationLinkService.Standing;
 import org.candour.rule.Reason;
 
 /**
@@ -21,7 +21,7 @@ public record JoinPage(
     String here,
     boolean open,
     boolean signedIn) {
-  private static final String BINDS =
+  private static final String ACCOUNT_BINDING_NOTICE =
       "The account that you sign in with will be yours in this partnership. The link then works no"
           + " more.";
 
@@ -31,39 +31,42 @@ public record JoinPage(
           + " continue, the business unit will see your account’s name and email address, and must"
           + " confirm it before you get access.";
 
-  static JoinPage of(Invited invited, String here, boolean signedIn) {
+  static JoinPage of(InvitationDetails invited, String here, boolean signedIn) {
     boolean open = invited.standing() == Standing.OPEN;
     // Offer sign-in on a used link: its user continues from there, and anyone else's attempt is
     // recorded.
     boolean signsIn = invited.standing() == Standing.USED && !signedIn;
     return new JoinPage(
         title(invited),
-        open ? whose(invited) : said(invited, reason -> Optional.of(reason.says())),
-        open ? next(invited) : said(invited, Reason::remedy),
+        open
+            ? describeInvitee(invited)
+            : joinReasons(invited, reason -> Optional.of(reason.says())),
+        open ? next(invited) : joinReasons(invited, Reason::remedy),
         invited.name(),
         open || signsIn ? here : "",
         open,
         signedIn);
   }
 
-  private static String next(Invited invited) {
-    return invited.needsConfirmation() ? NEEDS_CONFIRMATION : BINDS;
+  private static String next(InvitationDetails invited) {
+    return invited.needsConfirmation() ? NEEDS_CONFIRMATION : ACCOUNT_BINDING_NOTICE;
   }
 
-  private static String whose(Invited invited) {
+  private static String describeInvitee(InvitationDetails invited) {
     return "This link is for "
         + invited.name()
         + (invited.first() ? ", who runs the partnership from now on." : ".");
   }
 
-  private static String said(Invited invited, Function<Reason, Optional<String>> part) {
+  private static String joinReasons(
+      InvitationDetails invited, Function<Reason, Optional<String>> part) {
     return invited.reasons().stream()
         .flatMap(reason -> part.apply(reason).stream())
         .distinct()
         .collect(Collectors.joining(" "));
   }
 
-  private static String title(Invited invited) {
+  private static String title(InvitationDetails invited) {
     return switch (invited.standing()) {
       case OPEN -> (invited.first() ? "Run " : "Join ") + invited.partnership();
       case USED -> "This link has been used";

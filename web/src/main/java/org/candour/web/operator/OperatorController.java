@@ -16,21 +16,21 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.secret.MadeLink;
-import org.candour.operating.OpenPartnership;
-import org.candour.operating.Operating;
-import org.candour.operating.OperatorDesk;
+import org.candour.casework.secret.IssuedInvitationLink;
+import org.candour.operating.OperatorAccessService;
+import org.candour.operating.TenantAdminService;
+import org.candour.operating.TenantSummary;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.people.HandedLink;
-import org.candour.web.shared.Done;
+import org.candour.web.people.InvitationLinkPage;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.Link;
-import org.candour.web.shared.Now;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +45,9 @@ public class OperatorController {
 
   private static final String TITLE = "Partnerships on this service";
 
-  @Inject Operating operating;
-  @Inject Pages pages;
-  @Inject Now now;
+  @Inject OperatorAccessService operating;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
 
   @Context
   @SuppressWarnings("NullAway.Init")
@@ -57,31 +57,31 @@ public class OperatorController {
   public Response list(@QueryParam("done") @Nullable String done) {
     return pages.show(
         "operator/partnerships.vm",
-        Page.plain(TITLE).saying(Done.words(done)),
-        PartnershipsPage.of(desk().all(), now.instant()));
+        Page.plain(TITLE).withBanner(FlashMessage.textFor(done)),
+        PartnershipsPage.of(adminService().all(), now.instant()));
   }
 
   @GET
   @Path("open")
   public Response form() {
-    return form(200, new OpeningForm(desk(), Submitted.nothing()), List.of());
+    return form(200, new NewPartnershipForm(adminService(), FormData.empty()), List.of());
   }
 
   @POST
   @Path("open")
   public Response open(MultivaluedMap<String, String> sent, @Context HttpServletRequest request) {
-    OpeningForm form = new OpeningForm(desk(), new Submitted(sent));
+    NewPartnershipForm form = new NewPartnershipForm(adminService(), new FormData(sent));
     return OutcomePage.of(
-        form.desk().open(form.wanted()),
+        form.adminService().open(form.toRequest()),
         link -> link(link, request),
         (status, reasons) -> form(status, form, reasons));
   }
 
-  private Response form(int status, OpeningForm form, List<Reason> reasons) {
+  private Response form(int status, NewPartnershipForm form, List<Reason> reasons) {
     return pages.show(
         status,
         "operator/open.vm",
-        below("Open a partnership").failing(!reasons.isEmpty()),
+        subpage("Open a partnership").failing(!reasons.isEmpty()),
         form.page(reasons));
   }
 
@@ -89,47 +89,51 @@ public class OperatorController {
   @POST
   @Path("{opened}/link")
   public Response anew(@PathParam("opened") String id, @Context HttpServletRequest request) {
-    Outcome<MadeLink> made = desk().linkAnew(of(id).id());
+    Outcome<IssuedInvitationLink> made = adminService().reissueLink(of(id).id());
     return OutcomePage.of(
-        made, link -> link(link, request), (status, reasons) -> Pages.goTo(ADDRESS));
+        made, link -> link(link, request), (status, reasons) -> PageResponses.redirectTo(ADDRESS));
   }
 
   /** Redirects to the list, because a link is shown only once. */
   @GET
   @Path("{opened}/link")
   public Response shownOnce() {
-    return Pages.goTo(ADDRESS);
+    return PageResponses.redirectTo(ADDRESS);
   }
 
-  private Response link(MadeLink link, HttpServletRequest request) {
+  private Response link(IssuedInvitationLink link, HttpServletRequest request) {
     return pages.show(
-        "operator/link.vm", below("A link for " + link.name()), HandedLink.of(link, request));
+        "operator/link.vm",
+        subpage("A link for " + link.name()),
+        InvitationLinkPage.of(link, request));
   }
 
   @GET
   @Path("{opened}/closing")
   public Response closing(@PathParam("opened") String id) {
-    OpenPartnership its = of(id);
-    boolean closed = its.closed().isPresent();
+    TenantSummary tenantSummary = of(id);
+    boolean closed = tenantSummary.closed().isPresent();
     return pages.show(
         "operator/closing.vm",
-        below((closed ? "Open again: " : "Close: ") + its.name()),
-        new ClosingPage(id, its.name(), closed));
+        subpage((closed ? "Open again: " : "Close: ") + tenantSummary.name()),
+        new ClosePartnershipPage(id, tenantSummary.name(), closed));
   }
 
   @POST
   @Path("{opened}/closing")
   public Response close(@PathParam("opened") String id, MultivaluedMap<String, String> sent) {
-    boolean closed = new Submitted(sent).is("close", "yes");
+    boolean closed = new FormData(sent).is("close", "yes");
     return OutcomePage.of(
-        desk().close(of(id).id(), closed),
-        changed -> Pages.goTo(ADDRESS, closed ? Done.CLOSED : Done.OPEN_AGAIN),
-        (status, reasons) -> Pages.goTo(ADDRESS));
+        adminService().close(of(id).id(), closed),
+        changed ->
+            PageResponses.redirectTo(
+                ADDRESS, closed ? FlashMessage.CLOSED : FlashMessage.OPEN_AGAIN),
+        (status, reasons) -> PageResponses.redirectTo(ADDRESS));
   }
 
-  private OpenPartnership of(String id) {
-    return desk().all().stream()
-        .filter(one -> one.id().equals(id(id)))
+  private TenantSummary of(String id) {
+    return adminService().all().stream()
+        .filter(tenantSummary -> tenantSummary.id().equals(id(id)))
         .findFirst()
         .orElseThrow(NotFoundException::new);
   }
@@ -142,11 +146,13 @@ public class OperatorController {
     }
   }
 
-  private OperatorDesk desk() {
-    return operating.as(PageCallers.person(security)).orElseThrow(NotFoundException::new);
+  private TenantAdminService adminService() {
+    return operating
+        .adminServiceFor(PageCallerResolver.person(security))
+        .orElseThrow(NotFoundException::new);
   }
 
-  private static Page below(String title) {
-    return Page.plain(title).under(Link.to(TITLE, ADDRESS));
+  private static Page subpage(String title) {
+    return Page.plain(title).withBreadcrumbs(Link.to(TITLE, ADDRESS));
   }
 }

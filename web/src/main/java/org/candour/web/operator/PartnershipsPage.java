@@ -2,8 +2,8 @@ package org.candour.web.operator;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.operating.OpenPartnership;
-import org.candour.time.Civil;
+import org.candour.operating.TenantSummary;
+import org.candour.time.LondonTime;
 
 /** View model of the installation's partnerships. It shows none of their casework. */
 public record PartnershipsPage(List<Row> rows) {
@@ -16,21 +16,23 @@ public record PartnershipsPage(List<Row> rows) {
   public record Row(
       String id, String name, String opened, String closed, String administrator, boolean anew) {}
 
-  static PartnershipsPage of(List<OpenPartnership> all, Instant now) {
-    return new PartnershipsPage(all.stream().map(one -> row(one, now)).toList());
+  static PartnershipsPage of(List<TenantSummary> all, Instant now) {
+    return new PartnershipsPage(
+        all.stream().map(tenantSummary -> row(tenantSummary, now)).toList());
   }
 
-  private static Row row(OpenPartnership one, Instant now) {
+  private static Row row(TenantSummary tenantSummary, Instant now) {
     return new Row(
-        one.id().value(),
-        one.name(),
-        day(one.opened()),
-        one.closed().map(PartnershipsPage::day).orElse(""),
-        one.link().map(link -> administrator(link, now)).orElse("Named by the settings"),
-        one.closed().isEmpty() && one.link().filter(l -> l.taken().isEmpty()).isPresent());
+        tenantSummary.id().value(),
+        tenantSummary.name(),
+        day(tenantSummary.opened()),
+        tenantSummary.closed().map(PartnershipsPage::day).orElse(""),
+        tenantSummary.link().map(link -> administrator(link, now)).orElse("Named by the settings"),
+        tenantSummary.closed().isEmpty()
+            && tenantSummary.link().filter(l -> l.taken().isEmpty()).isPresent());
   }
 
-  private static String administrator(OpenPartnership.Link link, Instant now) {
+  private static String administrator(TenantSummary.Link link, Instant now) {
     return link.taken()
         .map(taken -> "Came in on " + day(taken))
         .orElseGet(
@@ -41,6 +43,6 @@ public record PartnershipsPage(List<Row> rows) {
   }
 
   static String day(Instant at) {
-    return Civil.words(Civil.dayOf(at));
+    return LondonTime.format(LondonTime.dayOf(at));
   }
 }

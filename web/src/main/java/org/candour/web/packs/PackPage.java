@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.casework.files.FileView;
 import org.candour.casework.packs.PackView;
-import org.candour.casework.packs.PackView.Making;
 import org.candour.casework.packs.PackView.Part;
+import org.candour.casework.packs.PackView.Progress;
 import org.candour.casework.store.packs.PackCopyRow.State;
 import org.candour.casework.store.packs.PackFailure;
 import org.candour.printing.Booklet.Place;
-import org.candour.printing.Booklet.Unfit;
+import org.candour.printing.Booklet.UnprintableReason;
 import org.candour.printing.Passage;
-import org.candour.web.shared.Addresses;
+import org.candour.web.shared.Urls;
 
 /**
  * A pack as a page to read, with the page numbers of its file.
@@ -79,17 +79,17 @@ public record PackPage(
       List<Block> blocks) {}
 
   /** The progress page, if it is asked for and the PDF is still being built; otherwise the pack. */
-  static PackPage of(PackView view, PackFrame frame, boolean progress) {
+  static PackPage of(PackView view, PackPageLayout frame, boolean progress) {
     boolean waits = view.file().filter(file -> file.state() == State.WAITS).isPresent();
     boolean progressOnly = !view.readable() || (progress && waits);
     String number = view.cover().number();
     List<Section> sections = new ArrayList<>();
     String group = "";
     for (Part part : progressOnly ? List.<Part>of() : view.parts()) {
-      String its = part.group().equals(group) ? "" : part.group();
+      String groupHeading = part.group().equals(group) ? "" : part.group();
       group = part.group().isEmpty() ? group : part.group();
       if (part.shown() || part.place().pages() > 0) {
-        sections.add(section(sections.size() + 1, part, its, number, frame));
+        sections.add(section(sections.size() + 1, part, groupHeading, number, frame));
       }
     }
     return new PackPage(
@@ -101,8 +101,8 @@ public record PackPage(
         view.readable(),
         PacksPage.pages(view.pages()),
         view.file().map(file -> state(file.state())).orElse("none"),
-        view.file().map(Making::percent).orElse(0),
-        view.file().flatMap(Making::failure).map(PackFailure::message).orElse(""),
+        view.file().map(Progress::percent).orElse(0),
+        view.file().flatMap(Progress::failure).map(PackFailure::message).orElse(""),
         progressOnly,
         blocks(view.cover().says(), List.of(), 0, number),
         sections);
@@ -116,7 +116,8 @@ public record PackPage(
     };
   }
 
-  private static Section section(int at, Part part, String group, String number, PackFrame frame) {
+  private static Section section(
+      int at, Part part, String group, String number, PackPageLayout frame) {
     return new Section(
         at,
         part.key(),
@@ -127,20 +128,20 @@ public record PackPage(
         part.shown(),
         part.partly(),
         part.file().map(file -> href(part, file, frame)).orElse(""),
-        part.place().unfit().map(Unfit::words).orElse(""),
+        part.place().unfit().map(UnprintableReason::words).orElse(""),
         part.shown() && !part.caseReference().isEmpty(),
         part.note(),
         blocks(part.passages(), part.place().marks(), part.place().first(), number));
   }
 
   /** Returns the download URL of the original file in its case or meeting. */
-  private static String href(Part part, FileView file, PackFrame frame) {
+  private static String href(Part part, FileView file, PackPageLayout frame) {
     String base =
         part.caseReference().isEmpty()
             ? frame.above()
             : frame.above().replaceFirst("^(/p/[^/]+)/.*$", "$1")
-                + Addresses.of("cases", part.caseReference());
-    return base + Addresses.of("files", file.id());
+                + Urls.of("cases", part.caseReference());
+    return base + Urls.of("files", file.id());
   }
 
   private static String pages(Place place, String number) {
@@ -163,24 +164,33 @@ public record PackPage(
     int at = 0;
     for (Passage passage : passages) {
       int from = at;
-      if (passage instanceof Passage.Words its) {
-        blocks.add(new Block(turns(marks, from, first, number), "", its.text(), List.of()));
-      } else if (passage instanceof Passage.Heading its) {
-        blocks.add(new Block(turns(marks, from, first, number), its.text(), "", List.of()));
-      } else if (passage instanceof Passage.Points its) {
-        String text = String.join("\n", its.texts());
-        blocks.add(new Block(turns(marks, from, first, number), "", text, List.of()));
-      } else if (passage instanceof Passage.Answer its) {
+      if (passage instanceof Passage.Words words) {
         blocks.add(
-            new Block(turns(marks, from, first, number), its.question(), its.text(), List.of()));
-      } else if (passage instanceof Passage.Table its) {
+            new Block(pageBreakLabel(marks, from, first, number), "", words.text(), List.of()));
+      } else if (passage instanceof Passage.Heading heading) {
+        blocks.add(
+            new Block(pageBreakLabel(marks, from, first, number), heading.text(), "", List.of()));
+      } else if (passage instanceof Passage.Points points) {
+        String text = String.join("\n", points.texts());
+        blocks.add(new Block(pageBreakLabel(marks, from, first, number), "", text, List.of()));
+      } else if (passage instanceof Passage.Answer answer) {
+        blocks.add(
+            new Block(
+                pageBreakLabel(marks, from, first, number),
+                answer.question(),
+                answer.text(),
+                List.of()));
+      } else if (passage instanceof Passage.Table table) {
         List<Row> rows =
-            IntStream.range(0, its.rows().size())
-                .mapToObj(i -> new Row(turns(marks, from + i, first, number), its.rows().get(i)))
+            IntStream.range(0, table.rows().size())
+                .mapToObj(
+                    i ->
+                        new Row(
+                            pageBreakLabel(marks, from + i, first, number), table.rows().get(i)))
                 .toList();
-        blocks.add(new Block("", "", "", List.of(new Table(its.name(), its.heads(), rows))));
+        blocks.add(new Block("", "", "", List.of(new Table(table.name(), table.heads(), rows))));
       }
-      at += passage.marks();
+      at += passage.anchorCount();
     }
     return blocks;
   }
@@ -189,9 +199,11 @@ public record PackPage(
    * Returns the page label if a new page starts at this position, and otherwise empty. Answers may
    * have been erased since pagination.
    */
-  private static String turns(List<Integer> marks, int at, int first, String number) {
+  private static String pageBreakLabel(List<Integer> marks, int at, int first, String number) {
     Optional<Integer> page = at < marks.size() ? Optional.of(marks.get(at)) : Optional.empty();
     int before = at == 0 || marks.isEmpty() ? first : marks.get(Math.min(at, marks.size()) - 1);
-    return page.filter(its -> its > before).map(its -> number + " " + its).orElse("");
+    return page.filter(pageNumber -> pageNumber > before)
+        .map(pageNumber -> number + " " + pageNumber)
+        .orElse("");
   }
 }

@@ -1,9 +1,9 @@
 package org.candour.web.packs;
 
 import java.util.List;
-import org.candour.casework.packs.PacksView;
+import org.candour.casework.packs.PackListView;
 import org.candour.rule.Reason;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.web.shared.ReasonView;
 
 /**
@@ -25,7 +25,7 @@ public record PacksPage(
 
   public record Line(String name, String href, String says) {}
 
-  static PacksPage of(PacksView view, PackFrame frame, List<Reason> against) {
+  static PacksPage of(PackListView view, PackPageLayout frame, List<Reason> against) {
     return new PacksPage(
         view.title(),
         frame.address(),
@@ -36,13 +36,13 @@ public record PacksPage(
         ReasonView.of(against));
   }
 
-  private static Line line(PacksView.Line pack, PackFrame frame) {
+  private static Line line(PackListView.Line pack, PackPageLayout frame) {
     return new Line(
         name(pack.number()),
         frame.address() + "/" + pack.number(),
         (pack.pages() == 0 ? "Being made. " : pages(pack.pages()) + ". ")
             + "Put together "
-            + Civil.words(pack.made())
+            + LondonTime.format(pack.made())
             + ", by "
             + pack.by()
             + ".");

@@ -12,12 +12,12 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.packs.PackOf;
-import org.candour.edge.AtMost;
+import org.candour.casework.packs.PackTarget;
 import org.candour.edge.Heavy;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.SentForm;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.form.FormData;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, creates and shows the packs of a review. */
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ReviewPacksController {
-  @Inject PackPages packs;
+  @Inject PackPageHandler packs;
 
   @PathParam("partnership")
   String partnership = "";
@@ -36,20 +36,20 @@ public class ReviewPacksController {
   @PathParam("review")
   String review = "";
 
-  private PackOf of() {
-    return new PackOf.OfReview(reference, review);
+  private PackTarget of() {
+    return new PackTarget.OfReview(reference, review);
   }
 
   @GET
   @Heavy
   public Response list(@Context SecurityContext security) {
-    return packs.list(PageCallers.who(partnership, security), of());
+    return packs.list(PageCallerResolver.tenantUser(partnership, security), of());
   }
 
   @POST
   @Heavy
   public Response make(@Context SecurityContext security) {
-    return packs.make(PageCallers.who(partnership, security), of());
+    return packs.make(PageCallerResolver.tenantUser(partnership, security), of());
   }
 
   @GET
@@ -60,18 +60,20 @@ public class ReviewPacksController {
       @QueryParam("done") @Nullable String done,
       @QueryParam("progress") boolean progress,
       @Context SecurityContext security) {
-    return packs.show(PageCallers.who(partnership, security), of(), number, done, progress);
+    return packs.show(
+        PageCallerResolver.tenantUser(partnership, security), of(), number, done, progress);
   }
 
   /** Saves a private note or requests the PDF, according to the {@code do} field. */
   @POST
   @Path("{number: [0-9]{1,6}}")
-  @AtMost(SentForm.NARRATIVES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Heavy
   public Response act(
       @PathParam("number") int number,
       MultivaluedMap<String, String> form,
       @Context SecurityContext security) {
-    return packs.act(PageCallers.who(partnership, security), of(), number, new Submitted(form));
+    return packs.act(
+        PageCallerResolver.tenantUser(partnership, security), of(), number, new FormData(form));
   }
 }

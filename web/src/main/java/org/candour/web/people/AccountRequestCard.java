@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.candour.casework.people.PeopleView;
 import org.candour.casework.request.Caller;
 import org.candour.engine.people.AccountRequest;
-import org.candour.engine.people.WorkAddress;
-import org.candour.time.Civil;
+import org.candour.engine.people.WorkEmailValidator;
+import org.candour.time.LondonTime;
 import org.candour.wording.AccountRequestWords;
 
 /**
@@ -33,17 +33,17 @@ public record AccountRequestCard(
   }
 
   private static AccountRequestCard of(AccountRequest request, PeopleView view) {
-    Spans spans = new Spans(view);
+    AppointmentFormatter spans = new AppointmentFormatter(view);
     Optional<String> invitedAddress = view.roster().address(request.invited());
     return new AccountRequestCard(
         request.place(),
         spans.name(request.invited()),
         invitedAddress.orElse("Not recorded"),
-        spans.of(request.invited()).stream().map(spans::what).toList(),
+        spans.of(request.invited()).stream().map(spans::role).toList(),
         AccountRequestWords.name(request),
         AccountRequestWords.address(request),
         warning(request, invitedAddress),
-        Civil.words(request.requested()));
+        LondonTime.format(request.requested()));
   }
 
   /** Never says "verified", which could be read as "this is the invited person". */
@@ -55,7 +55,7 @@ public record AccountRequestCard(
       return "Not verified";
     }
     String address = request.address().get();
-    return invitedAddress.filter(invited -> WorkAddress.same(invited, address)).isPresent()
+    return invitedAddress.filter(invited -> WorkEmailValidator.same(invited, address)).isPresent()
         ? ""
         : "Different address";
   }

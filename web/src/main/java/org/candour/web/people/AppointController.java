@@ -6,18 +6,18 @@ import jakarta.ws.rs.Path;
 import java.util.Optional;
 import org.candour.casework.people.PeopleView;
 import org.candour.casework.request.Caller;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 
 /** Appoints a person who is already known to the partnership. */
 @Path("p/{partnership}/people/appoint")
 @Controller
 @RequestScoped
-public class AppointController extends Appointing {
+public class AppointController extends AbstractAppointmentController {
 
   @Override
-  Optional<AppointForm> form(PeopleView view, Caller caller, Submitted said) {
-    return new Spans(view)
-        .person(said.text("who"))
-        .map(person -> new AppointForm(person, view, caller, said));
+  Optional<AppointmentForm> form(PeopleView view, Caller caller, FormData formData) {
+    return new AppointmentFormatter(view)
+        .person(formData.text("who"))
+        .map(person -> new AppointmentForm(person, view, caller, formData));
   }
 }

@@ -20,14 +20,14 @@ import org.candour.casework.Casework;
 import org.candour.casework.people.PeopleView;
 import org.candour.casework.record.PeopleHistory;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.tenancy.PersonId;
-import org.candour.web.form.Dated;
+import org.candour.web.form.DateInput;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.form.FormData;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a partnership's people, the seats of its bodies, and its own journal. */
@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PeopleController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -45,17 +45,19 @@ public class PeopleController {
   @GET
   public Response list(
       @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     PeopleView view = view(caller, Optional.empty());
     return pages.show(
         "people/people.vm",
-        PeopleAddress.page(caller, "People").saying(Done.words(done)),
+        PeopleUrls.page(caller, "People").withBanner(FlashMessage.textFor(done)),
         PeoplePage.of(
             view,
             view.manages()
-                ? LeftPart.of(
-                    new Lists.Left(List.of(), casework.lists().dueWithNobody(caller.who())), caller)
-                : LeftPart.none(),
+                ? UncoveredWorkSection.of(
+                    new ListRows.LeftVacant(
+                        List.of(), casework.lists().unassignedWork(caller.who())),
+                    caller)
+                : UncoveredWorkSection.none(),
             caller));
   }
 
@@ -66,59 +68,62 @@ public class PeopleController {
       @QueryParam("done") @Nullable String done,
       @QueryParam("ended") @DefaultValue("") String ended,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     PeopleView view = view(caller, Optional.empty());
-    PersonId person = new Spans(view).person(who).orElseThrow(NotFoundException::new);
+    PersonId person =
+        new AppointmentFormatter(view).person(who).orElseThrow(NotFoundException::new);
     return pages.show(
         "people/person.vm",
-        PeopleAddress.below(caller, new Spans(view).name(person)).saying(Done.words(done)),
-        PersonPage.of(person, view, left(ended, view, caller), caller));
+        PeopleUrls.subpage(caller, new AppointmentFormatter(view).name(person))
+            .withBanner(FlashMessage.textFor(done)),
+        PersonPage.of(person, view, uncoveredWork(ended, view, caller), caller));
   }
 
   /**
    * Returns the work left uncovered by an appointment that has just been ended; empty if it has not
    * been.
    */
-  private LeftPart left(String ended, PeopleView view, Caller caller) {
+  private UncoveredWorkSection uncoveredWork(String ended, PeopleView view, Caller caller) {
     return view.roster()
         .appointment(ended)
         .filter(held -> view.manages() && held.ended().isPresent())
-        .map(held -> new EndForm(held, view, caller, Submitted.nothing()))
+        .map(held -> new EndAppointmentForm(held, view, caller, FormData.empty()))
         .map(
             form ->
-                LeftPart.of(
+                UncoveredWorkSection.of(
                     casework
                         .lists()
-                        .leftBy(caller.who(), form.held().appointment(), form.without()),
+                        .leftVacantBy(
+                            caller.who(), form.held().appointment(), form.firstVacantDay()),
                     caller))
-        .orElseGet(LeftPart::none);
+        .orElseGet(UncoveredWorkSection::none);
   }
 
   @GET
   @Path("seats")
   public Response seats(@Context UriInfo here, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(here.getQueryParameters());
-    Dated on = Dated.read("on", said);
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(here.getQueryParameters());
+    DateInput on = DateInput.read("on", formData);
     List<FieldError> wrong =
         on.wrong().map(w -> FieldError.input("on", "The day " + w)).stream().toList();
     Optional<LocalDate> day = on.when().map(w -> w.day());
     return pages.show(
         wrong.isEmpty() ? 200 : 422,
         "people/seats.vm",
-        PeopleAddress.page(caller, "Seats").failing(!wrong.isEmpty()),
-        SeatsPage.of(view(caller, day), caller, said, wrong));
+        PeopleUrls.page(caller, "Seats").failing(!wrong.isEmpty()),
+        SeatsPage.of(view(caller, day), caller, formData, wrong));
   }
 
   @GET
   @Path("history")
   public Response history(@Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     PeopleHistory history =
         casework.record().ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
     return pages.show(
         "people/history.vm",
-        PeopleAddress.page(caller, "History of people"),
+        PeopleUrls.page(caller, "History of people"),
         PeopleHistoryPage.of(history, caller));
   }
 
@@ -126,16 +131,16 @@ public class PeopleController {
   @Path("readings")
   public Response readings(
       @QueryParam("page") @DefaultValue("1") int page, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Lists.Page<Lists.ReadingRow> rows =
+    Caller caller = callers.requireCaller(partnership, security);
+    ListRows.Page<ListRows.AccessLogRow> rows =
         casework
             .record()
-            .readings(caller.who(), Math.max(1, page))
+            .accessLog(caller.who(), Math.max(1, page))
             .orElseThrow(NotFoundException::new);
     return pages.show(
         "people/readings.vm",
-        PeopleAddress.page(caller, "Who has read what is of no one case"),
-        ReadPage.of(rows, view(caller, Optional.empty()), caller));
+        PeopleUrls.page(caller, "Who has read what is of no one case"),
+        PartnershipAccessLogPage.of(rows, view(caller, Optional.empty()), caller));
   }
 
   private PeopleView view(Caller caller, Optional<LocalDate> day) {

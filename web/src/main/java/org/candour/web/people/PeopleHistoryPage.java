@@ -4,37 +4,38 @@ import java.util.Comparator;
 import java.util.List;
 import org.candour.casework.record.PeopleHistory;
 import org.candour.casework.request.Caller;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.Appointed;
-import org.candour.journal.Happening.AppointmentEnded;
-import org.candour.web.cases.Erasable;
-import org.candour.web.cases.Event;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.Appointed;
+import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.web.cases.EntryErasurePolicy;
+import org.candour.web.cases.HistoryItem;
 import org.candour.web.shared.Link;
-import org.candour.wording.EntryWords;
-import org.candour.wording.PeopleEntryWords;
+import org.candour.wording.FormattedEntry;
+import org.candour.wording.PartnershipEntryFormatter;
 
 /** View model of a partnership's journal, newest first. */
-public record PeopleHistoryPage(List<Link> tabs, boolean chainHolds, List<Event> events) {
+public record PeopleHistoryPage(List<Link> tabs, boolean chainHolds, List<HistoryItem> events) {
   static PeopleHistoryPage of(PeopleHistory history, Caller caller) {
-    PeopleEntryWords words = history.words();
+    PartnershipEntryFormatter words = history.entryFormatter();
     return new PeopleHistoryPage(
-        PeopleAddress.tabs(caller, history.people(), "/history"),
+        PeopleUrls.tabs(caller, history.people(), "/history"),
         history.chainHolds(),
         history.entries().stream()
-            .sorted(Comparator.comparing(Entry::place).reversed())
+            .sorted(Comparator.comparing(JournalEntry::place).reversed())
             .map(words::of)
-            .map(entry -> new Event(entry, links(entry, history.people().manages(), caller)))
+            .map(entry -> new HistoryItem(entry, links(entry, history.people().manages(), caller)))
             .toList());
   }
 
-  private static Event.Links links(EntryWords its, boolean manages, Caller caller) {
-    Entry entry = its.entry();
+  private static HistoryItem.Links links(
+      FormattedEntry formattedEntry, boolean manages, Caller caller) {
+    JournalEntry entry = formattedEntry.entry();
     boolean may = entry.what() instanceof Appointed || entry.what() instanceof AppointmentEnded;
-    return new Event.Links(
-        manages && may && its.later().isEmpty()
-            ? PeopleAddress.withdraw(caller, entry.place())
+    return new HistoryItem.Links(
+        manages && may && formattedEntry.later().isEmpty()
+            ? PeopleUrls.withdraw(caller, entry.place())
             : "",
-        Erasable.by(caller, entry) ? PeopleAddress.erase(caller, entry.place()) : "",
+        EntryErasurePolicy.canErase(caller, entry) ? PeopleUrls.erase(caller, entry.place()) : "",
         "");
   }
 }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.UUID;
 import org.candour.casework.people.PeopleView;
 import org.candour.casework.request.Caller;
-import org.candour.engine.people.Held;
+import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.shared.Link;
-import org.candour.wording.NameOrder;
+import org.candour.wording.NameComparator;
 
 /**
  * The people of a partnership: those who hold something today, and the others.
@@ -28,20 +28,20 @@ import org.candour.wording.NameOrder;
 public record PeoplePage(
     List<Link> tabs,
     String add,
-    LeftPart left,
+    UncoveredWorkSection left,
     List<Row> holding,
     List<Row> others,
     String here,
     String key,
     List<AccountRequestCard> accounts,
-    List<InvitedRow> invited,
-    List<Tried> tried,
+    List<PendingInvitationRow> invited,
+    List<LinkReuse> tried,
     ErrorSummary wrong) {
   /** How long an attempt to reuse an invitation link is reported. */
-  private static final Duration LATELY = Duration.ofDays(30);
+  private static final Duration LINK_REUSE_WINDOW = Duration.ofDays(30);
 
   /** An attempt by another account to use this person's link after it was used. */
-  public record Tried(Link person, String when) {}
+  public record LinkReuse(Link person, String when) {}
 
   /** One person and their appointments. */
   public record Row(
@@ -50,20 +50,20 @@ public record PeoplePage(
   /** One appointment. */
   public record Span(String what, String agency, String when) {}
 
-  static PeoplePage of(PeopleView view, LeftPart left, Caller caller) {
+  static PeoplePage of(PeopleView view, UncoveredWorkSection left, Caller caller) {
     List<Row> all =
         view.roster().people().stream()
-            .filter(person -> !InvitedPerson.is(person))
-            .map(person -> row(person, new Spans(view), caller))
-            .sorted(Comparator.comparing(Row::name, NameOrder.UK))
+            .filter(person -> !InvitedPerson.isProvisional(person))
+            .map(person -> row(person, new AppointmentFormatter(view), caller))
+            .sorted(Comparator.comparing(Row::name, NameComparator.UK))
             .toList();
     return new PeoplePage(
-        PeopleAddress.tabs(caller, view, ""),
-        view.manages() ? PeopleAddress.people(caller) + "/invite" : "",
+        PeopleUrls.tabs(caller, view, ""),
+        view.manages() ? PeopleUrls.people(caller) + "/invite" : "",
         left,
         all.stream().filter(r -> !r.now().isEmpty()).toList(),
         all.stream().filter(r -> r.now().isEmpty()).toList(),
-        PeopleAddress.people(caller) + "/invited",
+        PeopleUrls.people(caller) + "/invited",
         UUID.randomUUID().toString(),
         AccountRequestCard.pending(view, caller),
         invited(view, caller),
@@ -72,30 +72,31 @@ public record PeoplePage(
   }
 
   /** Returns the pending invitations, which only users who can invite may see. */
-  private static List<InvitedRow> invited(PeopleView view, Caller caller) {
+  private static List<PendingInvitationRow> invited(PeopleView view, Caller caller) {
     return view.manages()
         ? view.roster().people().stream()
-            .flatMap(person -> new Spans(view).invited(person, caller).stream())
-            .sorted(Comparator.comparing(InvitedRow::name, NameOrder.UK))
+            .flatMap(
+                person -> new AppointmentFormatter(view).pendingInvitation(person, caller).stream())
+            .sorted(Comparator.comparing(PendingInvitationRow::name, NameComparator.UK))
             .toList()
         : List.of();
   }
 
-  private static List<Tried> tried(PeopleView view, Caller caller) {
+  private static List<LinkReuse> tried(PeopleView view, Caller caller) {
     return view.tried().entrySet().stream()
-        .filter(one -> one.getValue().plus(LATELY).isAfter(view.now()))
+        .filter(attempt -> attempt.getValue().plus(LINK_REUSE_WINDOW).isAfter(view.now()))
         .map(
-            one ->
-                new Tried(
+            attempt ->
+                new LinkReuse(
                     Link.to(
-                        new Spans(view).name(one.getKey()),
-                        PeopleAddress.person(caller, one.getKey())),
-                    Civil.words(one.getValue())))
+                        new AppointmentFormatter(view).name(attempt.getKey()),
+                        PeopleUrls.person(caller, attempt.getKey())),
+                    LondonTime.format(attempt.getValue())))
         .toList();
   }
 
   /** Returns a copy that shows the errors from a refused action. */
-  PeoplePage failing(List<FieldError> against) {
+  PeoplePage withErrors(List<FieldError> against) {
     return new PeoplePage(
         tabs,
         add,
@@ -110,23 +111,24 @@ public record PeoplePage(
         ErrorSummary.of(against));
   }
 
-  private static Row row(PersonId person, Spans spans, Caller caller) {
+  private static Row row(PersonId person, AppointmentFormatter spans, Caller caller) {
     return new Row(
         spans.name(person),
-        PeopleAddress.person(caller, person),
-        of(person, spans, Spans.Time.NOW),
-        of(person, spans, Spans.Time.LATER),
-        of(person, spans, Spans.Time.EARLIER));
+        PeopleUrls.person(caller, person),
+        of(person, spans, AppointmentFormatter.Time.NOW),
+        of(person, spans, AppointmentFormatter.Time.LATER),
+        of(person, spans, AppointmentFormatter.Time.EARLIER));
   }
 
-  private static List<Span> of(PersonId person, Spans spans, Spans.Time time) {
+  private static List<Span> of(
+      PersonId person, AppointmentFormatter spans, AppointmentFormatter.Time time) {
     return spans.of(person).stream()
         .filter(h -> spans.of(h.appointment()) == time)
         .map(h -> span(h, spans))
         .toList();
   }
 
-  static Span span(Held held, Spans spans) {
-    return new Span(spans.what(held), spans.agency(held), spans.when(held.appointment()));
+  static Span span(AppointmentStatus held, AppointmentFormatter spans) {
+    return new Span(spans.role(held), spans.agency(held), spans.period(held.appointment()));
   }
 }

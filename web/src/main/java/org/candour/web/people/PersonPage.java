@@ -3,15 +3,15 @@ package org.candour.web.people;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.candour.body.appointment.Covering;
+import org.candour.body.appointment.CoverPeriod;
 import org.candour.casework.people.PeopleView;
 import org.candour.casework.request.Caller;
-import org.candour.engine.people.Held;
+import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.people.ContactDetails;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.engine.people.Reach;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
-import org.candour.wording.PeopleEntryWords;
+import org.candour.time.LondonTime;
+import org.candour.wording.PartnershipEntryFormatter;
 
 /**
  * View model of one person and their past, current and future appointments.
@@ -36,14 +36,14 @@ public record PersonPage(
     String telephone,
     String cover,
     String reach,
-    List<InvitedRow> invited,
+    List<PendingInvitationRow> invited,
     String here,
     String key,
     String appoint,
     String rename,
     String retention,
     boolean self,
-    LeftPart left,
+    UncoveredWorkSection left,
     List<Section> sections) {
   /** The current, future or past appointments. */
   public record Section(String title, String none, List<Row> rows) {}
@@ -56,12 +56,12 @@ public record PersonPage(
    */
   public record Row(PeoplePage.Span span, String because, String end, String withdraw) {}
 
-  static PersonPage of(PersonId person, PeopleView view, LeftPart left, Caller caller) {
+  static PersonPage of(PersonId person, PeopleView view, UncoveredWorkSection left, Caller caller) {
     boolean self = caller.who().person().equals(person);
     boolean manages = view.manages();
-    Spans spans = new Spans(view);
-    boolean waits = InvitedPerson.is(person);
-    Reach reach = view.roster().reach(person);
+    AppointmentFormatter spans = new AppointmentFormatter(view);
+    boolean waits = InvitedPerson.isProvisional(person);
+    ContactDetails reach = view.roster().contactDetails(person);
     return new PersonPage(
         spans.name(person),
         manages && !waits ? person.value() : "",
@@ -69,43 +69,54 @@ public record PersonPage(
         manages || self ? reach.telephone().orElse("") : "",
         reach
             .cover()
-            .filter(its -> !its.until().isBefore(Civil.dayOf(view.now())))
-            .map(its -> cover(its, spans))
+            .filter(coverPeriod -> !coverPeriod.until().isBefore(LondonTime.dayOf(view.now())))
+            .map(coverPeriod -> cover(coverPeriod, spans))
             .orElse(""),
-        (manages || self) && !waits ? PeopleAddress.reach(caller, person) : "",
-        manages ? spans.invited(person, caller).stream().toList() : List.of(),
-        PeopleAddress.people(caller) + "/invited",
+        (manages || self) && !waits ? PeopleUrls.contactDetails(caller, person) : "",
+        manages ? spans.pendingInvitation(person, caller).stream().toList() : List.of(),
+        PeopleUrls.people(caller) + "/invited",
         UUID.randomUUID().toString(),
-        manages && !self ? PeopleAddress.appoint(caller, person) : "",
-        manages ? PeopleAddress.name(caller, person) : "",
-        caller.runs() ? PeopleAddress.retention(caller, person) : "",
+        manages && !self ? PeopleUrls.appoint(caller, person) : "",
+        manages ? PeopleUrls.name(caller, person) : "",
+        caller.runs() ? PeopleUrls.retention(caller, person) : "",
         self,
         left,
         List.of(
-            section("Today", waits ? "" : "Nothing today.", Spans.Time.NOW, person, spans, caller),
             section(
-                waits ? "Once they have come in" : "Later",
-                "",
-                Spans.Time.LATER,
+                "Today",
+                waits ? "" : "Nothing today.",
+                AppointmentFormatter.Time.NOW,
                 person,
                 spans,
                 caller),
-            section("Earlier", "", Spans.Time.EARLIER, person, spans, caller)));
+            section(
+                waits ? "Once they have come in" : "Later",
+                "",
+                AppointmentFormatter.Time.LATER,
+                person,
+                spans,
+                caller),
+            section("Earlier", "", AppointmentFormatter.Time.EARLIER, person, spans, caller)));
   }
 
-  private static String cover(Covering its, Spans spans) {
-    return spans.name(its.by())
+  private static String cover(CoverPeriod coverPeriod, AppointmentFormatter spans) {
+    return spans.name(coverPeriod.by())
         + " covers for them from "
-        + Civil.words(its.from())
+        + LondonTime.format(coverPeriod.from())
         + " until "
-        + Civil.words(its.until())
+        + LondonTime.format(coverPeriod.until())
         + ".";
   }
 
   private static Section section(
-      String title, String none, Spans.Time time, PersonId person, Spans spans, Caller caller) {
+      String title,
+      String none,
+      AppointmentFormatter.Time time,
+      PersonId person,
+      AppointmentFormatter spans,
+      Caller caller) {
     List<Row> rows = new ArrayList<>();
-    for (Held held : spans.of(person)) {
+    for (AppointmentStatus held : spans.of(person)) {
       if (spans.of(held.appointment()) == time) {
         rows.add(row(held, time, spans, caller));
       }
@@ -113,12 +124,16 @@ public record PersonPage(
     return new Section(title, none, rows);
   }
 
-  private static Row row(Held held, Spans.Time time, Spans spans, Caller caller) {
+  private static Row row(
+      AppointmentStatus held,
+      AppointmentFormatter.Time time,
+      AppointmentFormatter spans,
+      Caller caller) {
     boolean may = spans.view().manages();
     return new Row(
         PeoplePage.span(held, spans),
-        held.ended().map(e -> PeopleEntryWords.because(e.because())).orElse(""),
-        may && time == Spans.Time.NOW ? PeopleAddress.end(caller, held.id()) : "",
-        may ? PeopleAddress.withdraw(caller, held.place()) : "");
+        held.ended().map(e -> PartnershipEntryFormatter.endReasonText(e.because())).orElse(""),
+        may && time == AppointmentFormatter.Time.NOW ? PeopleUrls.end(caller, held.id()) : "",
+        may ? PeopleUrls.withdraw(caller, held.place()) : "");
   }
 }

@@ -14,13 +14,13 @@ import org.candour.body.appointment.HoldsPost;
 import org.candour.body.appointment.HoldsSeat;
 import org.candour.casework.people.PeopleView;
 import org.candour.casework.request.Caller;
-import org.candour.engine.people.Held;
+import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Parts;
-import org.candour.web.form.Submitted;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.ReasonView;
 
@@ -56,13 +56,13 @@ public record SeatsPage(
       List<Link> deputies,
       List<ReasonView> vacancies) {}
 
-  static SeatsPage of(PeopleView view, Caller caller, Submitted said, List<FieldError> wrong) {
+  static SeatsPage of(PeopleView view, Caller caller, FormData formData, List<FieldError> wrong) {
     return new SeatsPage(
-        PeopleAddress.tabs(caller, view, "/seats"),
-        PeopleAddress.people(caller) + "/seats",
-        Civil.words(view.on()),
-        Parts.of("on", said),
-        FieldError.with("on", wrong),
+        PeopleUrls.tabs(caller, view, "/seats"),
+        PeopleUrls.people(caller) + "/seats",
+        LondonTime.format(view.on()),
+        Parts.of("on", formData),
+        FieldError.messageFor("on", wrong),
         view.framework().bodies().values().stream()
             .map(c -> body(c.body(), view, caller))
             .filter(b -> !b.seats().isEmpty())
@@ -89,8 +89,8 @@ public record SeatsPage(
     return new SeatRow(
         seat.name(),
         note(seat, view),
-        who(held -> isMember(held, body, seat), view, caller),
-        who(deputy::equals, view, caller),
+        holders(held -> isMember(held, body, seat), view, caller),
+        holders(deputy::equals, view, caller),
         view.vacancies().stream()
             .filter(v -> v.body().equals(body.id()) && v.seat().equals(seat.id()))
             .map(v -> vacancy(v.says(), v.rule().map(ReasonView::of)))
@@ -130,28 +130,28 @@ public record SeatsPage(
     return String.join(", ", notes);
   }
 
-  private static List<Link> who(Predicate<Holding> what, PeopleView view, Caller caller) {
-    Spans spans = new Spans(view);
+  private static List<Link> holders(Predicate<Holding> what, PeopleView view, Caller caller) {
+    AppointmentFormatter spans = new AppointmentFormatter(view);
     return held(view)
         .filter(h -> what.test(h.appointment().holding()))
         .map(h -> h.appointment().person())
         .distinct()
         .map(
-            p ->
+            person ->
                 Link.to(
-                    spans.name(p) + (InvitedPerson.is(p) ? ", invited" : ""),
-                    PeopleAddress.person(caller, p)))
+                    spans.name(person) + (InvitedPerson.isProvisional(person) ? ", invited" : ""),
+                    PeopleUrls.person(caller, person)))
         .toList();
   }
 
-  private static Stream<Held> held(PeopleView view) {
-    LocalDate today = Civil.dayOf(view.now());
+  private static Stream<AppointmentStatus> held(PeopleView view) {
+    LocalDate today = LondonTime.dayOf(view.now());
     return view.roster().held().stream()
         .filter(h -> !h.withdrawn())
         .filter(
             h ->
                 view.on().equals(today)
-                    ? h.appointment().at(view.now())
-                    : h.appointment().on(view.on()));
+                    ? h.appointment().isActiveAt(view.now())
+                    : h.appointment().isActiveOn(view.on()));
   }
 }

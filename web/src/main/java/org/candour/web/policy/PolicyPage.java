@@ -5,22 +5,22 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.config.defect.Defect;
-import org.candour.config.form.Manuscript;
-import org.candour.config.form.PlainChecks;
-import org.candour.config.plain.Chapter;
-import org.candour.config.plain.Clause;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.plain.Glossary;
 import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.Statement;
+import org.candour.config.plain.PolicyChapter;
+import org.candour.config.plain.PolicyClause;
+import org.candour.config.plain.PolicyStatement;
 import org.candour.framework.Framework;
 import org.candour.rule.Rule;
-import org.candour.rule.Saying;
+import org.candour.rule.RuleDescription;
 import org.candour.rule.Sentence;
-import org.candour.time.Civil;
-import org.candour.web.shared.Addresses;
+import org.candour.time.LondonTime;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.RuleLink;
+import org.candour.web.shared.Urls;
 
 /**
  * A policy in plain words as a page.
@@ -51,19 +51,21 @@ public record PolicyPage(
   /** A non-blocking warning about the document. */
   public record WarningView(String says, String mend, String where) {
     /** Maps the warnings of a published text, which always parses. */
-    public static List<WarningView> all(String yaml, List<Defect> warnings) {
+    public static List<WarningView> all(String yaml, List<FrameworkError> warnings) {
       return warnings.isEmpty()
           ? List.of()
-          : Manuscript.of(yaml).stream().flatMap(text -> all(text, warnings)).toList();
+          : EditablePolicy.of(yaml).stream().flatMap(text -> all(text, warnings)).toList();
     }
 
-    private static Stream<WarningView> all(Manuscript text, List<Defect> warnings) {
-      PlainChecks plain = PlainChecks.of(text);
+    private static Stream<WarningView> all(EditablePolicy text, List<FrameworkError> warnings) {
+      FormErrorFormatter plain = FormErrorFormatter.of(text);
       return warnings.stream()
           .map(
-              one ->
+              frameworkError ->
                   new WarningView(
-                      plain.says(one), plain.mend(one), text.trail(one.place().path())));
+                      plain.message(frameworkError),
+                      plain.suggestedFix(frameworkError),
+                      text.breadcrumb(frameworkError.place().path())));
     }
   }
 
@@ -85,7 +87,7 @@ public record PolicyPage(
    * @param spot the query string of its edit form's URL
    */
   public record StatementView(
-      String topic, String says, List<Saying> parts, boolean silent, String spot) {}
+      String topic, String says, List<RuleDescription> parts, boolean silent, String spot) {}
 
   /**
    * A rule shown beside a statement.
@@ -108,14 +110,14 @@ public record PolicyPage(
     return "Version "
         + next.version()
         + " takes effect on "
-        + Civil.words(next.inForceFrom())
+        + LondonTime.format(next.inForceFrom())
         + ". "
-        + Sentence.end(next.changes())
+        + Sentence.withFullStop(next.changes())
         + " Cases and reviews that have begun stay on the version that they began under.";
   }
 
   /** Returns a copy with action links and the base URL for editing sentences. */
-  PolicyPage leadingTo(List<Link> others, String part) {
+  PolicyPage withLinks(List<Link> others, String part) {
     return new PolicyPage(
         version,
         next,
@@ -136,13 +138,13 @@ public record PolicyPage(
   }
 
   public static PolicyPage of(PlainPolicy policy, String next, List<WarningView> warnings) {
-    Writer writer = new Writer();
+    ChapterMapper writer = new ChapterMapper();
     List<ChapterView> chapters = policy.chapters().stream().map(writer::chapter).toList();
     List<GlossaryView> glossaries = policy.glossaries().stream().map(PolicyPage::glossary).toList();
     return new PolicyPage(
         policy.version(),
         next,
-        policy.readings().stream().map(PolicyPage::note).toList(),
+        policy.rulesToConfirm().stream().map(PolicyPage::note).toList(),
         warnings,
         glossaries.subList(0, 1),
         chapters,
@@ -169,7 +171,7 @@ public record PolicyPage(
         RuleLink.to(id),
         rule.says(),
         rule.cites().words(),
-        Clause.whenNotKept(rule),
+        PolicyClause.describeEnforcement(rule),
         colour(rule),
         rule.assumed().orElse(""));
   }
@@ -190,10 +192,10 @@ public record PolicyPage(
   }
 
   /** Maps the chapters in order, anchoring each rule at its first occurrence. */
-  private static final class Writer {
+  private static final class ChapterMapper {
     private final Set<String> placed = new HashSet<>();
 
-    ChapterView chapter(Chapter chapter) {
+    ChapterView chapter(PolicyChapter chapter) {
       return new ChapterView(
           chapter.id(),
           chapter.title(),
@@ -201,7 +203,7 @@ public record PolicyPage(
           chapter.chapters().stream().map(this::chapter).toList());
     }
 
-    private ClauseView clause(Clause clause) {
+    private ClauseView clause(PolicyClause clause) {
       List<RuleNote> rules = new ArrayList<>();
       rules.add(placed(clause.rule()));
       clause.beside().forEach(rule -> rules.add(placed(rule)));
@@ -213,14 +215,20 @@ public record PolicyPage(
       return note(rule, placed.add(id) ? RuleLink.anchor(id) : "");
     }
 
-    private static List<StatementView> statements(List<Statement> all, String rule) {
+    private static List<StatementView> statements(List<PolicyStatement> all, String rule) {
       List<StatementView> views = new ArrayList<>();
       String topic = "";
-      for (Statement one : all) {
-        String shown = one.topic().equals(topic) ? "" : one.topic();
-        String spot = "?at=" + Addresses.encoded(one.at()) + "&rule=" + Addresses.encoded(rule);
-        views.add(new StatementView(shown, one.says(), one.parts(), one.silent(), spot));
-        topic = one.topic();
+      for (PolicyStatement policyStatement : all) {
+        String shown = policyStatement.topic().equals(topic) ? "" : policyStatement.topic();
+        String spot = "?at=" + Urls.encode(policyStatement.at()) + "&rule=" + Urls.encode(rule);
+        views.add(
+            new StatementView(
+                shown,
+                policyStatement.says(),
+                policyStatement.parts(),
+                policyStatement.silent(),
+                spot));
+        topic = policyStatement.topic();
       }
       return views;
     }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.request.PolicyTextService;
 import org.candour.casework.store.policy.PolicyText;
 import org.candour.casework.store.policy.RevisionRow;
-import org.candour.config.edit.Layout;
+import org.candour.config.edit.YamlLayout;
 import org.candour.config.published.DraftPolicies;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 
 /**
  * View model that explains why a change to the draft was not undone, and what can be done instead.
@@ -33,7 +33,7 @@ public record UndoPage(
   public record Row(String part, String newest, String mine) {}
 
   /** Builds the page for a refusal that offers no alternative. */
-  static UndoPage against(String title, List<String> says, String draft) {
+  static UndoPage refused(String title, List<String> says, String draft) {
     return new UndoPage(title, says, draft, "", 0, List.of());
   }
 
@@ -43,17 +43,17 @@ public record UndoPage(
    * @param now the draft with the text that would result
    * @param texts returns the text of any revision
    */
-  static UndoPage since(
+  static UndoPage conflict(
       DraftView now, int revision, PersonId who, String draft, IntFunction<PolicyText> texts) {
     int newest = now.draft().revision();
     List<String> says = new ArrayList<>();
-    List<Object> before = standing(now, texts.apply(revision));
-    for (RevisionRow one : now.revisions()) {
-      if (one.revision() > revision) {
-        List<Object> after = standing(now, texts.apply(one.revision()));
+    List<Object> before = conflictingValues(now, texts.apply(revision));
+    for (RevisionRow revisionRow : now.revisions()) {
+      if (revisionRow.revision() > revision) {
+        List<Object> after = conflictingValues(now, texts.apply(revisionRow.revision()));
         if (!after.equals(before)) {
-          String by = one.by().equals(who) ? "You" : now.name(one);
-          says.add(by + " changed the same again on " + Civil.words(one.at()) + ".");
+          String by = revisionRow.by().equals(who) ? "You" : now.name(revisionRow);
+          says.add(by + " changed the same again on " + LondonTime.format(revisionRow.at()) + ".");
         }
         before = after;
       }
@@ -62,27 +62,31 @@ public record UndoPage(
         "This was changed again since",
         says.stream().distinct().toList(),
         draft,
-        SeenRevision.of(now.draft(), revision),
+        DraftRevisionToken.of(now.draft(), revision),
         newest,
         DraftPolicies.between(texts.apply(newest).text(), now.policy().text()).stream()
             .map(
-                one ->
+                changedSentence ->
                     new Row(
-                        one.chapter(),
-                        one.was().isEmpty() ? "It is not there." : one.was(),
-                        one.is().isEmpty() ? "It would be gone." : one.is()))
+                        changedSentence.chapter(),
+                        changedSentence.was().isEmpty()
+                            ? "It is not there."
+                            : changedSentence.was(),
+                        changedSentence.is().isEmpty()
+                            ? "It would be gone."
+                            : changedSentence.is()))
             .toList());
   }
 
   /** Returns the values of the conflicting sections in a policy text and its examples. */
-  private static List<Object> standing(DraftView now, PolicyText policy) {
+  private static List<Object> conflictingValues(DraftView now, PolicyText policy) {
     return Stream.of(policy.text(), policy.examples())
-        .map(Layout::of)
+        .map(YamlLayout::of)
         .<Object>flatMap(
             layout ->
                 now.clashes().stream()
-                    .map(PolicyTexts.Clash::path)
-                    .map(path -> layout.flatMap(its -> its.value(path))))
+                    .map(PolicyTextService.MergeConflict::path)
+                    .map(path -> layout.flatMap(yamlLayout -> yamlLayout.value(path))))
         .toList();
   }
 }

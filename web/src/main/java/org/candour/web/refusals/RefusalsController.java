@@ -13,15 +13,15 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
-import org.candour.casework.record.Refused;
+import org.candour.casework.record.RefusedCommandView;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists;
-import org.candour.web.shared.Addresses;
+import org.candour.casework.request.ListRows;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 
 /** Shows a partnership's refused commands to the business unit and the scrutineer. */
 @Path("p/{partnership}/refusals")
@@ -29,16 +29,16 @@ import org.candour.web.shared.Pages;
 @RequestScoped
 public class RefusalsController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @GET
   public Response show(
       @PathParam("partnership") String partnership,
       @QueryParam("page") @DefaultValue("1") int page,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Lists.Page<Refused> refused =
+    Caller caller = callers.requireCaller(partnership, security);
+    ListRows.Page<RefusedCommandView> refused =
         casework
             .record()
             .refusals(caller.who(), Math.max(1, page))
@@ -46,7 +46,7 @@ public class RefusalsController {
     return pages.show(
         "refusals/refusals.vm",
         Page.of(caller, MenuSection.SCRUTINY, "What was refused")
-            .under(Link.to("Scrutiny", Addresses.of("p", partnership, "scrutiny"))),
+            .withBreadcrumbs(Link.to("Scrutiny", Urls.of("p", partnership, "scrutiny"))),
         RefusalsPage.of(refused, caller));
   }
 }

@@ -2,14 +2,14 @@ package org.candour.web.refusals;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.record.Refused;
+import org.candour.casework.record.RefusedCommandView;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists;
-import org.candour.time.At;
-import org.candour.web.shared.Addresses;
+import org.candour.casework.request.ListRows;
+import org.candour.time.AtInstant;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.Pager;
 import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
 
 /** View model of the refused commands. */
 public record RefusalsPage(List<Row> rows, Pager pager) {
@@ -27,39 +27,43 @@ public record RefusalsPage(List<Row> rows, Pager pager) {
   public record Row(
       String when, String name, String wanted, List<Link> where, List<ReasonView> reasons) {}
 
-  static RefusalsPage of(Lists.Page<Refused> page, Caller caller) {
-    String base = Addresses.of("p", caller.who().partnership().value());
+  static RefusalsPage of(ListRows.Page<RefusedCommandView> page, Caller caller) {
+    String base = Urls.of("p", caller.who().partnership().value());
     return new RefusalsPage(
-        page.rows().stream().map(one -> row(one, base)).toList(),
+        page.rows().stream().map(view -> row(view, base)).toList(),
         Pager.of(page, base + "/refusals?page="));
   }
 
-  private static Row row(Refused one, String base) {
+  private static Row row(RefusedCommandView view, String base) {
     Optional<Link> where =
-        one.reference()
-            .map(r -> Link.to("Case " + r, base + Addresses.of("cases", r)))
-            .or(() -> one.meeting().map(m -> meeting(m, base)));
+        view.reference()
+            .map(r -> Link.to("Case " + r, base + Urls.of("cases", r)))
+            .or(() -> view.meeting().map(m -> meeting(m, base)));
     return new Row(
-        new At(one.at()).words(), one.name(), one.wanted(), where.stream().toList(), reasons(one));
+        new AtInstant(view.at()).words(),
+        view.name(),
+        view.wanted(),
+        where.stream().toList(),
+        reasons(view));
   }
 
-  private static Link meeting(Lists.MeetingRow meeting, String base) {
+  private static Link meeting(ListRows.MeetingRow meeting, String base) {
     return Link.to(
         meeting.bodyName() + ", " + meeting.startsAt().words(),
-        base + Addresses.of("meetings", meeting.body(), meeting.meeting()));
+        base + Urls.of("meetings", meeting.body(), meeting.meeting()));
   }
 
-  private static List<ReasonView> reasons(Refused one) {
-    if (one.stale()) {
+  private static List<ReasonView> reasons(RefusedCommandView view) {
+    if (view.stale()) {
       return List.of(plain(CHANGED));
     }
-    return one.rules().isEmpty()
+    return view.rules().isEmpty()
         ? List.of(plain(NO_RULE))
-        : one.rules().stream().map(RefusalsPage::reason).toList();
+        : view.rules().stream().map(RefusalsPage::reason).toList();
   }
 
   /** Describes a broken rule, linking to it only if the current policy still has it. */
-  private static ReasonView reason(Refused.Broken rule) {
+  private static ReasonView reason(RefusedCommandView.ViolatedRule rule) {
     if (rule.today()) {
       return rule.stated().map(ReasonView::of).orElseGet(() -> plain(rule.id()));
     }

@@ -13,13 +13,13 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
-import org.candour.casework.retention.RecordOf;
-import org.candour.edge.AtMost;
-import org.candour.web.form.Submitted;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.casework.retention.RetainedRecordId;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.form.FormData;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** The retention page of a meeting. Responds with 404 to users outside the business unit. */
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class MeetingRetentionController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -43,18 +43,21 @@ public class MeetingRetentionController {
   @GET
   public Response show(
       @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return desk(security).show(done);
+    return handler(security).show(done);
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    return desk(security).send(new Submitted(sent));
+    return handler(security).send(new FormData(sent));
   }
 
-  private RetentionDesk desk(SecurityContext security) {
-    return new RetentionDesk(
-        casework, pages, callers.enter(partnership, security), new RecordOf.Meeting(body, meeting));
+  private RetentionPageHandler handler(SecurityContext security) {
+    return new RetentionPageHandler(
+        casework,
+        pages,
+        callers.requireCaller(partnership, security),
+        new RetainedRecordId.Meeting(body, meeting));
   }
 }

@@ -15,13 +15,13 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
-import org.candour.casework.retention.RecordOf;
-import org.candour.edge.AtMost;
-import org.candour.web.form.Submitted;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.casework.retention.RetainedRecordId;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.form.FormData;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** The retention page of a person's data. Responds with 404 to users outside the business unit. */
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PersonRetentionController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -41,22 +41,22 @@ public class PersonRetentionController {
       @QueryParam("who") @DefaultValue("") String who,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    return desk(who, security).show(done);
+    return handler(who, security).show(done);
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Submitted said = new Submitted(sent);
-    return desk(said.text("who"), security).send(said);
+    FormData formData = new FormData(sent);
+    return handler(formData.text("who"), security).send(formData);
   }
 
-  private RetentionDesk desk(String who, SecurityContext security) {
-    return new RetentionDesk(
+  private RetentionPageHandler handler(String who, SecurityContext security) {
+    return new RetentionPageHandler(
         casework,
         pages,
-        callers.enter(partnership, security),
-        RecordOf.Person.called(who).orElseThrow(NotFoundException::new));
+        callers.requireCaller(partnership, security),
+        RetainedRecordId.Person.parse(who).orElseThrow(NotFoundException::new));
   }
 }

@@ -14,11 +14,11 @@ import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
 import org.candour.casework.retention.RetentionView;
-import org.candour.web.shared.Done;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,20 +30,21 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class RetentionListController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @GET
   public Response list(
       @PathParam("partnership") String partnership,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     RetentionView.Listed all =
         casework.retention().list(caller.who()).orElseThrow(NotFoundException::new);
     return pages.show(
         "retention/list.vm",
-        Page.of(caller, MenuSection.CASES, RetentionListPage.TITLE).saying(Done.words(done)),
+        Page.of(caller, MenuSection.CASES, RetentionListPage.TITLE)
+            .withBanner(FlashMessage.textFor(done)),
         RetentionListPage.of(all, caller));
   }
 }

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.request.Caller;
-import org.candour.casework.retention.RecordOf;
+import org.candour.casework.retention.RetainedRecordId;
 import org.candour.casework.retention.RetentionView;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.web.erasure.StoredDataForm;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
 
 /**
  * View model of the records past their retention period and those on hold.
@@ -18,7 +18,7 @@ import org.candour.web.shared.ReasonView;
  * @param set whether the policy sets any retention period
  */
 public record RetentionListPage(
-    boolean set, List<Kept> past, boolean more, List<Kept> held, String storedData) {
+    boolean set, List<RecordRow> past, boolean more, List<RecordRow> held, String storedData) {
   static final String TITLE = "Records past their time";
 
   /**
@@ -27,7 +27,7 @@ public record RetentionListPage(
    * @param home the URL of the case, meeting or person
    * @param href the URL for placing a hold or erasing it
    */
-  public record Kept(
+  public record RecordRow(
       String title,
       String home,
       String href,
@@ -37,22 +37,22 @@ public record RetentionListPage(
       String held,
       String erased) {
 
-    static Kept of(RetentionView.Row row, Caller caller) {
-      String p = caller.who().partnership().value();
-      if (row.of() instanceof RecordOf.Person it) {
-        String people = Addresses.of("p", p, "people");
-        String who = "?who=" + Addresses.encoded(it.subject());
+    static RecordRow of(RetentionView.Row row, Caller caller) {
+      String partnership = caller.who().partnership().value();
+      if (row.of() instanceof RetainedRecordId.Person person) {
+        String people = Urls.of("p", partnership, "people");
+        String who = "?who=" + Urls.encode(person.subject());
         return of(row, people + "/person" + who, people + "/retention" + who);
       }
       String home =
-          row.of() instanceof RecordOf.Meeting it
-              ? Addresses.of("p", p, "meetings", it.body(), it.meeting())
-              : Addresses.of("p", p, "cases", row.of().subject());
+          row.of() instanceof RetainedRecordId.Meeting meeting
+              ? Urls.of("p", partnership, "meetings", meeting.body(), meeting.meeting())
+              : Urls.of("p", partnership, "cases", row.of().subject());
       return of(row, home, home + "/retention");
     }
 
-    private static Kept of(RetentionView.Row row, String home, String href) {
-      return new Kept(
+    private static RecordRow of(RetentionView.Row row, String home, String href) {
+      return new RecordRow(
           row.title(),
           home,
           href,
@@ -64,20 +64,20 @@ public record RetentionListPage(
     }
 
     private static String words(Optional<LocalDate> day) {
-      return day.map(Civil::words).orElse("");
+      return day.map(LondonTime::format).orElse("");
     }
   }
 
-  static String address(Caller caller) {
-    return Addresses.of("p", caller.who().partnership().value(), "retention");
+  static String url(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "retention");
   }
 
   static RetentionListPage of(RetentionView.Listed all, Caller caller) {
     return new RetentionListPage(
         all.set(),
-        all.past().stream().map(row -> Kept.of(row, caller)).toList(),
+        all.past().stream().map(row -> RecordRow.of(row, caller)).toList(),
         all.more(),
-        all.held().stream().map(row -> Kept.of(row, caller)).toList(),
+        all.held().stream().map(row -> RecordRow.of(row, caller)).toList(),
         StoredDataForm.url(caller, new ErasureScope.Partnership()));
   }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.candour.casework.erasure.ErasureScope;
 import org.candour.casework.request.Caller;
-import org.candour.casework.retention.RecordOf;
+import org.candour.casework.retention.RetainedRecordId;
 import org.candour.casework.retention.RetentionView;
 import org.candour.web.erasure.ImpactSummary;
 import org.candour.web.erasure.StoredDataForm;
@@ -26,7 +26,7 @@ import org.candour.web.shared.ReasonView;
  * @param reason what was typed
  */
 public record RetentionPage(
-    RetentionListPage.Kept kept,
+    RetentionListPage.RecordRow kept,
     String kind,
     String who,
     String holdBy,
@@ -43,13 +43,13 @@ public record RetentionPage(
   static RetentionPage of(
       RetentionView view, Caller caller, List<Link> hidden, String reason, List<FieldError> wrong) {
     return new RetentionPage(
-        RetentionListPage.Kept.of(view.row(), caller),
+        RetentionListPage.RecordRow.of(view.row(), caller),
         kind(view.row().of()),
-        view.row().of() instanceof RecordOf.Person it ? it.subject() : "",
+        view.row().of() instanceof RetainedRecordId.Person person ? person.subject() : "",
         view.hold().map(RetentionView.Hold::by).orElse(""),
         view.hold().map(RetentionView.Hold::reason).orElse(""),
         counted(view.answers(), "personal answer")
-            + (view.row().of() instanceof RecordOf.Person
+            + (view.row().of() instanceof RetainedRecordId.Person
                 ? ""
                 : " and " + counted(view.files(), "file")),
         view.impact().map(ImpactSummary::of).orElse(ImpactSummary.NONE),
@@ -61,20 +61,20 @@ public record RetentionPage(
         ErrorSummary.of(wrong));
   }
 
-  private static ErasureScope scope(RecordOf record) {
-    if (record instanceof RecordOf.Meeting meeting) {
+  private static ErasureScope scope(RetainedRecordId record) {
+    if (record instanceof RetainedRecordId.Meeting meeting) {
       return new ErasureScope.Meeting(meeting.body(), meeting.meeting());
     }
-    return record instanceof RecordOf.Case
+    return record instanceof RetainedRecordId.Case
         ? new ErasureScope.Case(record.subject())
         : new ErasureScope.Partnership();
   }
 
-  private static String kind(RecordOf of) {
-    if (of instanceof RecordOf.Person) {
+  private static String kind(RetainedRecordId of) {
+    if (of instanceof RetainedRecordId.Person) {
       return "person";
     }
-    return of instanceof RecordOf.Meeting ? "meeting" : "case";
+    return of instanceof RetainedRecordId.Meeting ? "meeting" : "case";
   }
 
   private static String counted(int count, String what) {

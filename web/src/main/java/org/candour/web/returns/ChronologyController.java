@@ -22,24 +22,24 @@ import java.util.function.Function;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
-import org.candour.casework.command.Who;
-import org.candour.casework.returns.ReturnAt;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.returns.ReturnLocator;
 import org.candour.casework.returns.ReturnView;
 import org.candour.criteria.Value;
-import org.candour.edge.AtMost;
+import org.candour.edge.MaxBodySize;
 import org.candour.form.Field;
-import org.candour.form.Part;
+import org.candour.form.GroupSubfield;
 import org.candour.rule.Reason;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
-import org.candour.web.form.FormFilling;
+import org.candour.web.form.FormData;
+import org.candour.web.form.FormPrefill;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Adds, edits and removes the entries of a return's chronology. */
@@ -50,12 +50,12 @@ public class ChronologyController {
   private static final int REFUSED = 422;
 
   /** The body size limit, which allows for a whole imported spreadsheet in one field. */
-  private static final int WHOLE = 8 * 1024 * 1024;
+  private static final int MAX_BODY_BYTES = 8 * 1024 * 1024;
 
-  private static final int TRIES = 4;
+  private static final int MAX_ATTEMPTS = 4;
 
   @Inject Casework casework;
-  @Inject Pages pages;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -77,31 +77,44 @@ public class ChronologyController {
       @QueryParam("page") @DefaultValue("1") int page,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    ReturnView view = open(PageCallers.who(partnership, security));
-    return ChronologyRows.of(view)
-        .filter(its -> view.sent().isEmpty())
-        .map(its -> show(200, its, Math.max(1, page), "", Submitted.nothing(), List.of(), done))
-        .orElseGet(() -> Pages.goTo(ReturnPage.address(view)));
+    ReturnView view = open(PageCallerResolver.tenantUser(partnership, security));
+    return DraftChronology.of(view)
+        .filter(draftChronology -> view.sent().isEmpty())
+        .map(
+            draftChronology ->
+                show(
+                    200, draftChronology, Math.max(1, page), "", FormData.empty(), List.of(), done))
+        .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
   }
 
   /** Shows the form for editing the entry at a position. */
   @GET
   @Path("{place: \\d{1,4}}")
   public Response entry(@PathParam("place") int place, @Context SecurityContext security) {
-    ReturnView view = open(PageCallers.who(partnership, security));
-    return ChronologyRows.of(view)
-        .filter(its -> view.sent().isEmpty() && place > 0 && place <= its.entries().size())
+    ReturnView view = open(PageCallerResolver.tenantUser(partnership, security));
+    return DraftChronology.of(view)
+        .filter(
+            draftChronology ->
+                view.sent().isEmpty() && place > 0 && place <= draftChronology.entries().size())
         .map(
-            its -> {
-              Map<String, Value> entry = its.entries().get(place - 1);
-              Submitted filled = FormFilling.with(ChronologyPage.ENTRY, parts(its), entry);
-              return show(200, its, 1, ChronologyRows.mark(entry), filled, List.of(), null);
+            draftChronology -> {
+              Map<String, Value> entry = draftChronology.entries().get(place - 1);
+              FormData filled =
+                  FormPrefill.with(ChronologyPage.ENTRY, parts(draftChronology), entry);
+              return show(
+                  200,
+                  draftChronology,
+                  1,
+                  DraftChronology.fingerprint(entry),
+                  filled,
+                  List.of(),
+                  null);
             })
-        .orElseGet(() -> Pages.goTo(ReturnPage.address(view) + ChronologyPage.BELOW));
+        .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view) + ChronologyPage.PATH));
   }
 
-  private static List<Field> parts(ChronologyRows its) {
-    return its.field().parts().stream().map(Part::field).toList();
+  private static List<Field> parts(DraftChronology draftChronology) {
+    return draftChronology.field().parts().stream().map(GroupSubfield::field).toList();
   }
 
   /**
@@ -109,26 +122,27 @@ public class ChronologyController {
    * {@code do} field.
    */
   @POST
-  @AtMost(WHOLE)
+  @MaxBodySize(MAX_BODY_BYTES)
   public Response write(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    Who who = PageCallers.who(partnership, security);
-    Submitted said = new Submitted(form);
+    TenantUser who = PageCallerResolver.tenantUser(partnership, security);
+    FormData formData = new FormData(form);
     ReturnView view = open(who);
-    Optional<ChronologyRows> asked = ChronologyRows.of(view);
+    Optional<DraftChronology> asked = DraftChronology.of(view);
     if (asked.isEmpty()) {
-      return Pages.goTo(ReturnPage.address(view));
+      return PageResponses.redirectTo(ReturnPage.url(view));
     }
-    ChronologyRows its = asked.get();
-    String was = said.text("was");
-    return switch (said.text("do")) {
-      case "remove" -> carryOut(who, said, now -> now.save(all -> without(all, was)));
-      case "none" -> carryOut(who, said, now -> now.save(new Value.Nil()));
+    DraftChronology draftChronology = asked.get();
+    String was = formData.text("was");
+    return switch (formData.text("do")) {
+      case "remove" -> execute(who, formData, now -> now.save(all -> without(all, was)));
+      case "none" -> execute(who, formData, now -> now.save(new Value.Nil()));
       case "take" -> {
-        List<Map<String, Value>> read = CarriedEntries.read(its.field(), said.text("read"));
-        boolean instead = said.is("how", "instead");
-        yield carryOut(
+        List<Map<String, Value>> read =
+            ChronologyImportCodec.decode(draftChronology.field(), formData.text("read"));
+        boolean instead = formData.is("how", "instead");
+        yield execute(
             who,
-            said,
+            formData,
             now ->
                 now.save(
                     all -> {
@@ -137,27 +151,28 @@ public class ChronologyController {
                       return both;
                     }));
       }
-      default -> entry(who, its, said, was);
+      default -> entry(who, draftChronology, formData, was);
     };
   }
 
-  private Response entry(Who who, ChronologyRows its, Submitted said, String was) {
-    FormAnswers read = FormAnswers.read(ChronologyPage.ENTRY, parts(its), said);
+  private Response entry(
+      TenantUser who, DraftChronology draftChronology, FormData formData, String was) {
+    FormAnswers read = FormAnswers.read(ChronologyPage.ENTRY, parts(draftChronology), formData);
     List<FieldError> wrong = new ArrayList<>(read.wrong());
-    for (Part part : its.field().parts()) {
+    for (GroupSubfield part : draftChronology.field().parts()) {
       String name = ChronologyPage.ENTRY + part.field().id();
       if (part.needed()
           && !read.values().containsKey(part.field().id())
-          && FieldError.with(name, wrong).isEmpty()) {
+          && FieldError.messageFor(name, wrong).isEmpty()) {
         wrong.add(FieldError.input(name, "Enter “" + part.field().label() + "”"));
       }
     }
     if (!wrong.isEmpty()) {
-      return show(REFUSED, its, 1, was, said, wrong, null);
+      return show(REFUSED, draftChronology, 1, was, formData, wrong, null);
     }
-    return carryOut(
+    return execute(
         who,
-        said,
+        formData,
         now ->
             now.save(
                 all -> {
@@ -167,10 +182,11 @@ public class ChronologyController {
                 }));
   }
 
-  private static List<Map<String, Value>> without(List<Map<String, Value>> all, String was) {
+  private static List<Map<String, Value>> without(
+      List<Map<String, Value>> all, String fingerprint) {
     List<Map<String, Value>> left = new ArrayList<>(all);
     all.stream()
-        .filter(entry -> ChronologyRows.mark(entry).equals(was))
+        .filter(entry -> DraftChronology.fingerprint(entry).equals(fingerprint))
         .findFirst()
         .ifPresent(left::remove);
     return left;
@@ -180,66 +196,71 @@ public class ChronologyController {
    * Applies the change to the current entries, retrying on a write conflict, so that a colleague's
    * concurrent edits are kept.
    */
-  private Response carryOut(
-      Who who, Submitted said, Function<ChronologyRows, Command.OnReturn> change) {
-    Outcome<ReturnAt> outcome = new Outcome.NotFound<>("chronology");
-    for (int tries = 0; tries < TRIES; tries++) {
-      ChronologyRows now = ChronologyRows.of(open(who)).orElseThrow(NotFoundException::new);
-      String was = said.text("was");
-      if (!was.isEmpty() && now.marked(was).isEmpty()) {
-        return show(409, now, 1, "", said, List.of(gone()), null);
+  private Response execute(
+      TenantUser who, FormData formData, Function<DraftChronology, Command.OnReturn> change) {
+    Outcome<ReturnLocator> outcome = new Outcome.NotFound<>("chronology");
+    for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
+      DraftChronology now = DraftChronology.of(open(who)).orElseThrow(NotFoundException::new);
+      String was = formData.text("was");
+      if (!was.isEmpty() && now.findByFingerprint(was).isEmpty()) {
+        return show(409, now, 1, "", formData, List.of(entryChangedError()), null);
       }
-      outcome = casework.returns().on(who, reference, change.apply(now), TermsFields.terms(said));
-      if (!(outcome instanceof Outcome.Changed<ReturnAt>)) {
+      outcome =
+          casework
+              .returns()
+              .execute(who, reference, change.apply(now), CommandOptionFields.options(formData));
+      if (!(outcome instanceof Outcome.Changed<ReturnLocator>)) {
         break;
       }
     }
     return OutcomePage.of(
         outcome,
-        at -> Pages.goTo(ReturnPage.address(open(who)) + ChronologyPage.BELOW, Done.CHRONOLOGY),
+        at ->
+            PageResponses.redirectTo(
+                ReturnPage.url(open(who)) + ChronologyPage.PATH, FlashMessage.CHRONOLOGY),
         (status, reasons) ->
             show(
                 status,
-                ChronologyRows.of(open(who)).orElseThrow(NotFoundException::new),
+                DraftChronology.of(open(who)).orElseThrow(NotFoundException::new),
                 1,
                 "",
-                said,
-                reasons.stream().map(ChronologyController::wrong).toList(),
+                formData,
+                reasons.stream().map(ChronologyController::toFieldError).toList(),
                 null));
   }
 
-  private static FieldError gone() {
+  private static FieldError entryChangedError() {
     return FieldError.input(
         "",
         "A colleague has changed this entry or taken it out while you had it open. What you wrote"
             + " stands below: add it if it is still needed");
   }
 
-  private static FieldError wrong(Reason reason) {
+  private static FieldError toFieldError(Reason reason) {
     return FieldError.of(reason, "");
   }
 
-  private ReturnView open(Who who) {
+  private ReturnView open(TenantUser who) {
     return casework
         .returns()
-        .view(who, new ReturnAt(reference, review, step, agency))
+        .view(who, new ReturnLocator(reference, review, step, agency))
         .orElseThrow(NotFoundException::new);
   }
 
   private Response show(
       int status,
-      ChronologyRows its,
+      DraftChronology draftChronology,
       int page,
       String was,
-      Submitted said,
+      FormData formData,
       List<FieldError> wrong,
       @Nullable String done) {
     return pages.show(
         status,
         "returns/chronology.vm",
-        CaseHead.below(its.view().inCase(), its.field().label())
+        CaseHeader.subpage(draftChronology.view().inCase(), draftChronology.field().label())
             .failing(!wrong.isEmpty())
-            .saying(Done.words(done)),
-        ChronologyPage.of(its, page, was, said, wrong));
+            .withBanner(FlashMessage.textFor(done)),
+        ChronologyPage.of(draftChronology, page, was, formData, wrong));
   }
 }

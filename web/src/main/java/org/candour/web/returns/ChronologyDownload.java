@@ -12,15 +12,15 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Map;
 import org.candour.casework.Casework;
-import org.candour.casework.returns.ReturnAt;
+import org.candour.casework.returns.ReturnLocator;
 import org.candour.casework.returns.ReturnView;
 import org.candour.criteria.Value;
 import org.candour.edge.Heavy;
-import org.candour.edge.ListAnswer;
+import org.candour.edge.WorkbookDownload;
 import org.candour.form.Field;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.sheet.Template;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.sheet.ChronologyWorkbookTemplate;
 
 /**
  * Downloads a chronology as a workbook with its columns and current entries. It renders no page, so
@@ -45,15 +45,15 @@ public class ChronologyDownload {
         casework
             .returns()
             .view(
-                PageCallers.who(partnership, security),
-                new ReturnAt(reference, review, step, agency))
+                PageCallerResolver.tenantUser(partnership, security),
+                new ReturnLocator(reference, review, step, agency))
             .orElseThrow(NotFoundException::new);
-    return ChronologyRows.of(view)
-        .map(its -> file(its.field(), its.entries()))
-        .orElseGet(() -> Pages.goTo(ReturnPage.address(view)));
+    return DraftChronology.of(view)
+        .map(draftChronology -> file(draftChronology.field(), draftChronology.entries()))
+        .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
   }
 
   static Response file(Field field, List<Map<String, Value>> entries) {
-    return ListAnswer.of(new Template(field, entries).file());
+    return WorkbookDownload.of(new ChronologyWorkbookTemplate(field, entries).file());
   }
 }

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.criteria.Value;
 import org.candour.form.Chronology;
 import org.candour.form.Field;
-import org.candour.form.Part;
-import org.candour.web.cases.CaseHead;
+import org.candour.form.GroupSubfield;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
-import org.candour.web.form.Submitted;
 import org.candour.web.shared.Pager;
 
 /**
@@ -40,7 +40,7 @@ public record ChronologyPage(
     String key,
     ErrorSummary wrong) {
   /** The path below the return's page. */
-  static final String BELOW = "/chronology";
+  static final String PATH = "/chronology";
 
   static final String ENTRY = "entry-";
   private static final int SIZE = 50;
@@ -49,49 +49,57 @@ public record ChronologyPage(
   public record Row(int number, List<String> cells, String href) {}
 
   static ChronologyPage of(
-      ChronologyRows its, int page, String was, Submitted said, List<FieldError> wrong) {
-    String address = ReturnPage.address(its.view());
-    Lists.Page<Row> rows = rows(its, page, address + BELOW);
+      DraftChronology draftChronology,
+      int page,
+      String was,
+      FormData formData,
+      List<FieldError> wrong) {
+    String address = ReturnPage.url(draftChronology.view());
+    ListRows.Page<Row> rows = rows(draftChronology, page, address + PATH);
     return new ChronologyPage(
-        CaseHead.name(its.view().inCase()),
-        its.view().agencyName(),
-        its.field().label(),
-        its.field().hint().orElse(""),
-        its.says(),
-        address + BELOW,
+        CaseHeader.name(draftChronology.view().inCase()),
+        draftChronology.view().agencyName(),
+        draftChronology.field().label(),
+        draftChronology.field().hint().orElse(""),
+        draftChronology.summary(),
+        address + PATH,
         address,
-        its.field().parts().stream().map(part -> part.field().label()).toList(),
+        draftChronology.field().parts().stream().map(part -> part.field().label()).toList(),
         was.isEmpty() ? rows.rows() : List.of(),
-        Pager.of(rows, address + BELOW + "?page="),
-        its.field().parts().stream().map(part -> question(part, said, wrong)).toList(),
+        Pager.of(rows, address + PATH + "?page="),
+        draftChronology.field().parts().stream()
+            .map(part -> question(part, formData, wrong))
+            .toList(),
         was,
-        its.entries().isEmpty() ? its.field().none().orElse("") : "",
+        draftChronology.entries().isEmpty() ? draftChronology.field().none().orElse("") : "",
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
   }
 
-  private static Lists.Page<Row> rows(ChronologyRows its, int page, String address) {
-    List<Map<String, Value>> all = its.entries();
+  private static ListRows.Page<Row> rows(
+      DraftChronology draftChronology, int page, String address) {
+    List<Map<String, Value>> all = draftChronology.entries();
     int from = Math.min(all.size(), (page - 1) * SIZE);
     List<Row> rows = new ArrayList<>();
     for (int i = from; i < Math.min(all.size(), from + SIZE); i++) {
-      rows.add(new Row(i + 1, cells(its.field(), all.get(i)), address + "/" + (i + 1)));
+      rows.add(new Row(i + 1, cells(draftChronology.field(), all.get(i)), address + "/" + (i + 1)));
     }
-    return new Lists.Page<>(rows, page, SIZE, all.size());
+    return new ListRows.Page<>(rows, page, SIZE, all.size());
   }
 
   /** Formats an entry as cells, in the order of the question's columns. */
   public static List<String> cells(Field field, Map<String, Value> entry) {
     return field.parts().stream()
-        .map(Part::field)
+        .map(GroupSubfield::field)
         .map(part -> Optional.ofNullable(entry.get(part.id())).map(part::words).orElse(""))
         .toList();
   }
 
-  private static Question question(Part part, Submitted said, List<FieldError> wrong) {
+  private static Question question(GroupSubfield part, FormData formData, List<FieldError> wrong) {
     boolean day = part.field().id().equals(Chronology.DAY);
     Question question =
-        Question.of(ENTRY + part.field().id(), part.field(), Optional.empty(), day, said, wrong);
+        Question.of(
+            ENTRY + part.field().id(), part.field(), Optional.empty(), day, formData, wrong);
     return part.needed() ? question.asRequired() : question;
   }
 }

@@ -18,26 +18,26 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Terms;
-import org.candour.casework.command.Who;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.files.AttachmentService;
+import org.candour.casework.files.AttachmentTarget;
 import org.candour.casework.files.FileView;
 import org.candour.casework.files.FilesView;
-import org.candour.casework.files.Where;
-import org.candour.casework.returns.ReturnAt;
+import org.candour.casework.returns.ReturnLocator;
 import org.candour.casework.returns.ReturnView;
-import org.candour.edge.AtMost;
-import org.candour.journal.StepOf;
-import org.candour.web.cases.CaseHead;
+import org.candour.edge.MaxBodySize;
+import org.candour.journal.ReviewStepKey;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Addresses;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +52,8 @@ public class ReturnController {
   private static final int REFUSED = 422;
 
   @Inject Casework casework;
-  @Inject Attachments attachments;
-  @Inject Pages pages;
+  @Inject AttachmentService attachments;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -73,20 +73,18 @@ public class ReturnController {
    */
   @GET
   public Response theirs(@Context SecurityContext security) {
-    Who who = PageCallers.who(partnership, security);
-    if (!casework.access().opens(who, reference)) {
+    TenantUser who = PageCallerResolver.tenantUser(partnership, security);
+    if (!casework.access().hasAccess(who, reference)) {
       throw new NotFoundException();
     }
-    String address = Addresses.of("p", partnership, "cases", reference);
-    return Pages.goTo(
+    String address = Urls.of("p", partnership, "cases", reference);
+    return PageResponses.redirectTo(
         casework
             .returns()
             .agency(who, reference, review, step)
             .map(
                 agency ->
-                    address
-                        + Addresses.of("reviews", review, "steps", step)
-                        + Addresses.of("return", agency))
+                    address + Urls.of("reviews", review, "steps", step) + Urls.of("return", agency))
             .orElse(address));
   }
 
@@ -96,8 +94,8 @@ public class ReturnController {
       @PathParam("agency") String agency,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    Who who = PageCallers.who(partnership, security);
-    return show(200, who, open(who, agency), Submitted.nothing(), List.of(), done);
+    TenantUser who = PageCallerResolver.tenantUser(partnership, security);
+    return show(200, who, open(who, agency), FormData.empty(), List.of(), done);
   }
 
   /**
@@ -106,64 +104,66 @@ public class ReturnController {
    */
   @POST
   @Path("{agency}")
-  @AtMost(SentForm.NARRATIVES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response write(
       @PathParam("agency") String agency,
       MultivaluedMap<String, String> form,
       @Context SecurityContext security) {
-    Who who = PageCallers.who(partnership, security);
+    TenantUser who = PageCallerResolver.tenantUser(partnership, security);
     ReturnView view = open(who, agency);
-    Submitted said = new Submitted(form);
-    ReturnForm filled = new ReturnForm(view, said);
-    return switch (said.text("do")) {
+    FormData formData = new FormData(form);
+    ReturnForm filled = new ReturnForm(view, formData);
+    return switch (formData.text("do")) {
       case "answer" ->
-          carryOut(
+          execute(
               who,
               filled,
-              filled.answer(Optional.of(said.text(ReturnForm.OPTION)), Map.of()),
-              Done.RETURN_SENT);
+              filled.answer(Optional.of(formData.text(ReturnForm.OPTION)), Map.of()),
+              FlashMessage.RETURN_SENT);
       case "take-back" ->
-          carryOut(
+          execute(
               who,
               filled,
               new Command.TakeBackReturn(review, step, agency),
-              Done.RETURN_TAKEN_BACK);
+              FlashMessage.RETURN_TAKEN_BACK);
       case "send" -> send(who, filled);
       case "chronology" ->
-          saveAnd(who, filled, ReturnPage.address(filled.view()) + ChronologyPage.BELOW);
-      case "files" -> saveAnd(who, filled, ReturnPage.files(filled.view()));
-      case "ask" -> ask(who, filled);
-      case "hand-back" -> carryOut(who, filled, filled.handBack(), Done.HANDED_BACK);
+          saveAndRedirect(who, filled, ReturnPage.url(filled.view()) + ChronologyPage.PATH);
+      case "files" -> saveAndRedirect(who, filled, ReturnPage.files(filled.view()));
+      case "ask" -> requestApproval(who, filled);
+      case "hand-back" -> execute(who, filled, filled.handBack(), FlashMessage.HANDED_BACK);
       default -> save(who, filled);
     };
   }
 
-  private Response save(Who who, ReturnForm filled) {
-    if (!filled.wrong().isEmpty()) {
-      int status = filled.overtaken().isEmpty() ? REFUSED : CONFLICT;
-      return show(status, who, filled.view(), filled.said(), filled.wrong(), null);
+  private Response save(TenantUser who, ReturnForm filled) {
+    if (!filled.errors().isEmpty()) {
+      int status = filled.concurrentEdits().isEmpty() ? REFUSED : CONFLICT;
+      return show(status, who, filled.view(), filled.said(), filled.errors(), null);
     }
     return filled
         .save()
-        .map(command -> carryOut(who, filled, command, Done.RETURN_SAVED))
-        .orElseGet(() -> Pages.goTo(ReturnPage.address(filled.view()), Done.RETURN_SAVED));
+        .map(command -> execute(who, filled, command, FlashMessage.RETURN_SAVED))
+        .orElseGet(
+            () ->
+                PageResponses.redirectTo(ReturnPage.url(filled.view()), FlashMessage.RETURN_SAVED));
   }
 
   /** Saves the form, then redirects to another page of the return. */
-  private Response saveAnd(Who who, ReturnForm filled, String address) {
+  private Response saveAndRedirect(TenantUser who, ReturnForm filled, String address) {
     Response saved = save(who, filled);
     return saved.getStatus() == Response.Status.SEE_OTHER.getStatusCode()
-        ? Pages.goTo(address)
+        ? PageResponses.redirectTo(address)
         : saved;
   }
 
   /** Saves the form, then asks a manager to approve the whole return. */
-  private Response ask(Who who, ReturnForm filled) {
+  private Response requestApproval(TenantUser who, ReturnForm filled) {
     if (filled.option().isEmpty() && !filled.options().isEmpty()) {
       FieldError choose = FieldError.input(ReturnForm.OPTION, "Choose how your agency answers");
       return show(REFUSED, who, filled.view(), filled.said(), List.of(choose), null);
     }
-    if (filled.ask().isEmpty()) {
+    if (filled.requestApproval().isEmpty()) {
       FieldError choose = FieldError.input(ReturnForm.MANAGER, "Choose who agrees to it");
       return show(REFUSED, who, filled.view(), filled.said(), List.of(choose), null);
     }
@@ -172,14 +172,14 @@ public class ReturnController {
       return saved;
     }
     ReturnForm now = new ReturnForm(open(who, filled.view().at().agency()), filled.said());
-    return carryOut(who, now, now.ask().orElseThrow(), Done.ASKED_TO_AGREE);
+    return execute(who, now, now.requestApproval().orElseThrow(), FlashMessage.ASKED_TO_AGREE);
   }
 
-  private Response send(Who who, ReturnForm filled) {
-    if (!filled.wrong().isEmpty()) {
+  private Response send(TenantUser who, ReturnForm filled) {
+    if (!filled.errors().isEmpty()) {
       return save(who, filled);
     }
-    if (!filled.seenAll()) {
+    if (!filled.hasSeenLatest()) {
       FieldError unseen =
           FieldError.input(
               "",
@@ -191,7 +191,7 @@ public class ReturnController {
       FieldError choose = FieldError.input(ReturnForm.OPTION, "Choose how your agency answers");
       return show(REFUSED, who, filled.view(), filled.said(), List.of(choose), null);
     }
-    if (filled.tellsNothing() && files(who, filled.view().at()).isEmpty()) {
+    if (filled.lacksContent() && files(who, filled.view().at()).isEmpty()) {
       FieldError empty =
           FieldError.input(
               "",
@@ -199,52 +199,55 @@ public class ReturnController {
                   + " or choose an answer under “Is there nothing to tell?”");
       return show(REFUSED, who, filled.view(), filled.said(), List.of(empty), null);
     }
-    return carryOut(who, filled, filled.send(), Done.RETURN_SENT);
+    return execute(who, filled, filled.send(), FlashMessage.RETURN_SENT);
   }
 
-  private Response carryOut(Who who, ReturnForm filled, Command.OnReturn command, Done done) {
-    Terms terms = TermsFields.terms(filled.said());
+  private Response execute(
+      TenantUser who, ReturnForm filled, Command.OnReturn command, FlashMessage done) {
+    CommandOptions terms = CommandOptionFields.options(filled.said());
     return OutcomePage.of(
-        casework.returns().on(who, reference, command, terms),
-        now -> Pages.goTo(ReturnPage.address(filled.view()), done),
+        casework.returns().execute(who, reference, command, terms),
+        now -> PageResponses.redirectTo(ReturnPage.url(filled.view()), done),
         (status, reasons) -> {
           ReturnForm now = new ReturnForm(open(who, command.agency()), filled.said());
           List<FieldError> wrong =
-              status == CONFLICT && !now.overtaken().isEmpty()
-                  ? now.overtaken()
-                  : reasons.stream().map(now::wrong).toList();
+              status == CONFLICT && !now.concurrentEdits().isEmpty()
+                  ? now.concurrentEdits()
+                  : reasons.stream().map(now::errors).toList();
           return show(status, who, now.view(), now.said(), wrong, null);
         });
   }
 
-  private ReturnView open(Who who, String agency) {
+  private ReturnView open(TenantUser who, String agency) {
     return casework
         .returns()
-        .view(who, new ReturnAt(reference, review, step, agency))
+        .view(who, new ReturnLocator(reference, review, step, agency))
         .orElseThrow(NotFoundException::new);
   }
 
   private Response show(
       int status,
-      Who who,
+      TenantUser who,
       ReturnView view,
-      Submitted said,
+      FormData formData,
       List<FieldError> wrong,
       @Nullable String done) {
     return pages.show(
         status,
         "returns/return.vm",
-        CaseHead.below(view.inCase(), "Answer for " + view.agencyName())
+        CaseHeader.subpage(view.inCase(), "Answer for " + view.agencyName())
             .failing(!wrong.isEmpty())
-            .saying(Done.words(done)),
-        ReturnPage.of(view, files(who, view.at()), said, wrong, casework.now()));
+            .withBanner(FlashMessage.textFor(done)),
+        ReturnPage.of(view, files(who, view.at()), formData, wrong, casework.now()));
   }
 
-  private List<FileView> files(Who who, ReturnAt at) {
+  private List<FileView> files(TenantUser who, ReturnLocator at) {
     FilesView all =
-        attachments.list(who, new Where.InCase(reference)).orElseThrow(NotFoundException::new);
+        attachments
+            .list(who, new AttachmentTarget.InCase(reference))
+            .orElseThrow(NotFoundException::new);
     return all.files().stream()
-        .filter(file -> file.of().equals(Optional.of(new StepOf(at.review(), at.step()))))
+        .filter(file -> file.of().equals(Optional.of(new ReviewStepKey(at.review(), at.step()))))
         .filter(file -> file.agency().equals(Optional.of(at.agency())))
         .toList();
   }

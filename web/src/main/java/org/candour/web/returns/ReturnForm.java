@@ -9,22 +9,22 @@ import org.candour.casework.command.Command;
 import org.candour.casework.returns.ReturnView;
 import org.candour.casework.returns.ReturnView.Saved;
 import org.candour.criteria.Value;
-import org.candour.form.Ask;
 import org.candour.form.Field;
 import org.candour.form.FieldKind;
 import org.candour.form.Option;
+import org.candour.form.PathwayQuestion;
 import org.candour.rule.Reason;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FieldFingerprints;
 import org.candour.web.form.FormAnswers;
-import org.candour.web.form.Revision;
-import org.candour.web.form.Shown;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
+import org.candour.web.form.FormMerge;
 
 /**
  * The form of an agency's return. It is prefilled with the saved draft, and only changes are
  * written.
  */
-record ReturnForm(ReturnView view, Submitted said) {
+record ReturnForm(ReturnView view, FormData said) {
   static final String OPTION = "option";
   static final String MANAGER = "manager";
   static final String REASON = "reason";
@@ -32,13 +32,13 @@ record ReturnForm(ReturnView view, Submitted said) {
   /** Returns the fields of this form. A chronology has its own pages. */
   List<Field> fields() {
     return view.asks().stream()
-        .map(Ask::field)
+        .map(PathwayQuestion::field)
         .filter(field -> field.kind() != FieldKind.CHRONOLOGY)
         .toList();
   }
 
-  Revision revision() {
-    return new Revision(FormAnswers.ANSWER, fields(), view.answers(), said);
+  FormMerge revision() {
+    return new FormMerge(FormAnswers.ANSWER, fields(), view.answers(), said);
   }
 
   /**
@@ -46,12 +46,12 @@ record ReturnForm(ReturnView view, Submitted said) {
    * themselves.
    */
   List<Option> options() {
-    return view.duty().answers().stream().filter(o -> !atOnce(o)).toList();
+    return view.duty().answers().stream().filter(o -> !isOneClick(o)).toList();
   }
 
   /** Whether the option is sent with one click: it needs no further answers and no approval. */
-  boolean atOnce(Option answer) {
-    return !view.duty().agreedFirst() && view.duty().saysItAll(answer.id());
+  boolean isOneClick(Option answer) {
+    return !view.duty().agreedFirst() && view.duty().needsNoDetails(answer.id());
   }
 
   /** Returns the option to send: the selected one, or the only one. */
@@ -65,16 +65,16 @@ record ReturnForm(ReturnView view, Submitted said) {
                     said.is(OPTION, o)
                         || (said.text(OPTION).isEmpty()
                             && view.word()
-                                .flatMap(ReturnView.Word::answer)
+                                .flatMap(ReturnView.Approval::answer)
                                 .filter(o::equals)
                                 .isPresent()))
             .findFirst();
   }
 
   /** Returns an error for each field that a colleague changed while this form was open. */
-  List<FieldError> overtaken() {
+  List<FieldError> concurrentEdits() {
     return revision()
-        .overtaken(
+        .conflicts(
             field ->
                 view.saved().stream()
                     .filter(saved -> saved.field().equals(field.id()))
@@ -83,21 +83,24 @@ record ReturnForm(ReturnView view, Submitted said) {
                     .orElse("A colleague"));
   }
 
-  List<FieldError> wrong() {
-    List<FieldError> wrong = new ArrayList<>(overtaken());
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>(concurrentEdits());
     wrong.addAll(
-        FormAnswers.read(FormAnswers.ANSWER, revision().touched(), said).wrong().stream()
-            .filter(one -> FieldError.with(one.control(), wrong).isEmpty())
+        FormAnswers.read(FormAnswers.ANSWER, revision().editedFields(), said).wrong().stream()
+            .filter(fieldError -> FieldError.messageFor(fieldError.control(), wrong).isEmpty())
             .toList());
     return wrong;
   }
 
   /** Whether the user has seen the current draft, which is required before sending it. */
-  boolean seenAll() {
-    String chronology = said.text(ChronologyRows.SEEN);
-    boolean there = chronology.isEmpty() || chronology.equals(ChronologyRows.seen(view));
-    return there
-        && Shown.in(said).map(then -> then.equals(Shown.of(fields(), view.answers()))).orElse(true);
+  boolean hasSeenLatest() {
+    String chronology = said.text(DraftChronology.SEEN);
+    boolean chronologyCurrent =
+        chronology.isEmpty() || chronology.equals(DraftChronology.seenVersion(view));
+    return chronologyCurrent
+        && FieldFingerprints.from(said)
+            .map(then -> then.equals(FieldFingerprints.of(fields(), view.answers())))
+            .orElse(true);
   }
 
   /** Returns the changed answers. A cleared answer is represented by empty text. */
@@ -121,19 +124,19 @@ record ReturnForm(ReturnView view, Submitted said) {
 
   /** Builds the command that sends the whole return. */
   Command.OnReturn send() {
-    return answer(option(), toSend());
+    return answer(option(), answersToSend());
   }
 
   /**
    * Whether the return claims to have information but contains none. A compulsory question reports
    * its own error instead.
    */
-  boolean tellsNothing() {
+  boolean lacksContent() {
     return options().size() == 1
-        && view.duty().answers().stream().anyMatch(this::atOnce)
+        && view.duty().answers().stream().anyMatch(this::isOneClick)
         && !view.asks().isEmpty()
         && view.asks().stream().allMatch(ask -> ask.rule().isEmpty())
-        && toSend().values().stream().allMatch(ReturnForm::blank);
+        && answersToSend().values().stream().allMatch(ReturnForm::blank);
   }
 
   private static boolean blank(Value value) {
@@ -142,25 +145,25 @@ record ReturnForm(ReturnView view, Submitted said) {
   }
 
   /** Returns the answers that apply to the selected option. */
-  private Map<String, Value> toSend() {
+  private Map<String, Value> answersToSend() {
     Map<String, Value> all = new HashMap<>(view.answers());
     all.putAll(changes());
     String chosen = option().orElse("");
     all.entrySet()
         .removeIf(
-            one ->
-                one.getValue().equals(new Value.Text(""))
+            answer ->
+                answer.getValue().equals(new Value.Text(""))
                     || view.asks().stream()
                         .noneMatch(
                             ask ->
-                                ask.field().id().equals(one.getKey())
+                                ask.field().id().equals(answer.getKey())
                                     && (ask.onlyFor().isEmpty()
                                         || ask.onlyFor().contains(chosen))));
     return all;
   }
 
   /** Builds the command that requests a manager's approval, for use once the changes are saved. */
-  Optional<Command.OnReturn> ask() {
+  Optional<Command.OnReturn> requestApproval() {
     return said.person(MANAGER)
         .map(
             manager ->
@@ -186,7 +189,7 @@ record ReturnForm(ReturnView view, Submitted said) {
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError wrong(Reason reason) {
+  FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(
         reason,

@@ -11,23 +11,23 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.candour.casework.files.FileView;
-import org.candour.casework.returns.ReturnAt;
+import org.candour.casework.returns.ReturnLocator;
 import org.candour.casework.returns.ReturnView;
 import org.candour.casework.returns.ReturnView.Saved;
-import org.candour.criteria.WhoItIsAbout;
-import org.candour.engine.progress.Due;
-import org.candour.form.Ask;
+import org.candour.criteria.CaseSubject;
+import org.candour.engine.progress.StepDeadline;
 import org.candour.form.Option;
-import org.candour.time.Civil;
-import org.candour.web.cases.CaseHead;
+import org.candour.form.PathwayQuestion;
+import org.candour.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
+import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
 
 /**
  * The page on which an agency answers.
@@ -64,7 +64,7 @@ public record ReturnPage(
     List<Section> sections,
     List<ChronologyLine> chronology,
     String chronologySeen,
-    ManagersWord agreeing,
+    ManagerApprovalPanel agreeing,
     String shown,
     String saved,
     List<FileLine> files,
@@ -97,24 +97,28 @@ public record ReturnPage(
   public record FileLine(String name, String href, String by, String takeOut) {}
 
   static ReturnPage of(
-      ReturnView view, List<FileView> files, Submitted said, List<FieldError> wrong, Instant now) {
-    ReturnForm form = new ReturnForm(view, said);
-    String address = CaseHead.address(view.inCase().caller(), view.at().reference());
+      ReturnView view,
+      List<FileView> files,
+      FormData formData,
+      List<FieldError> wrong,
+      Instant now) {
+    ReturnForm form = new ReturnForm(view, formData);
+    String address = CaseHeader.url(view.inCase().caller(), view.at().reference());
     return new ReturnPage(
-        CaseHead.name(view.inCase()),
-        WhoItIsAbout.of(view.inCase().assessment().facts()).words(),
+        CaseHeader.name(view.inCase()),
+        CaseSubject.of(view.inCase().assessment().facts()).words(),
         view.readers(),
         view.agencyName(),
         view.duty().name(),
         ReasonView.of(view.duty().rule()),
         view.standing().due().stream().map(due -> due(due, now)).distinct().toList(),
         view.words().orElse(""),
-        address(view),
+        url(view),
         address,
         view.inCase().keeping().keeps() ? address + "/access" : "",
         address + "/history",
         view.duty().answers().stream()
-            .filter(form::atOnce)
+            .filter(form::isOneClick)
             .map(o -> new Pick(o.id(), o.label(), false))
             .toList(),
         form.options().size() < 2
@@ -123,9 +127,12 @@ public record ReturnPage(
                 .map(o -> new Pick(o.id(), o.label(), form.option().equals(Optional.of(o.id()))))
                 .toList(),
         sections(form, wrong),
-        ChronologyRows.of(view).map(its -> chronology(its, form, wrong)).stream().toList(),
-        ChronologyRows.seen(view),
-        ManagersWord.of(form),
+        DraftChronology.of(view)
+            .map(draftChronology -> chronology(draftChronology, form, wrong))
+            .stream()
+            .toList(),
+        DraftChronology.seenVersion(view),
+        ManagerApprovalPanel.of(form),
         form.revision().shown(),
         saved(view),
         files.stream()
@@ -134,10 +141,10 @@ public record ReturnPage(
                     new FileLine(
                         file.name(),
                         file.state() == FileView.State.OPENS
-                            ? address + Addresses.of("files", file.id())
+                            ? address + Urls.of("files", file.id())
                             : "",
                         file.by(),
-                        takeOut(view, file, address)))
+                        withdrawUrl(view, file, address)))
             .toList(),
         view.sent().map(ReturnPage::sent).orElse(""),
         view.sent().filter(sent -> sent.read().isEmpty()).isPresent(),
@@ -145,7 +152,7 @@ public record ReturnPage(
         ErrorSummary.of(wrong));
   }
 
-  private static String takeOut(ReturnView view, FileView file, String address) {
+  private static String withdrawUrl(ReturnView view, FileView file, String address) {
     boolean own =
         view.inCase().history().stream()
             .filter(entry -> entry.place() == file.place())
@@ -155,24 +162,24 @@ public record ReturnPage(
   }
 
   /** Returns the URL of an agency's return. */
-  static String address(ReturnView view) {
-    return CaseHead.steps(
-            CaseHead.address(view.inCase().caller(), view.at().reference()), view.at().review())
-        + Addresses.of(view.at().step(), "return", view.at().agency());
+  static String url(ReturnView view) {
+    return CaseHeader.stepsUrl(
+            CaseHeader.url(view.inCase().caller(), view.at().reference()), view.at().review())
+        + Urls.of(view.at().step(), "return", view.at().agency());
   }
 
   /** Returns the URL for attaching files to the return. */
   static String files(ReturnView view) {
-    ReturnAt at = view.at();
-    return CaseHead.address(view.inCase().caller(), at.reference())
+    ReturnLocator at = view.at();
+    return CaseHeader.url(view.inCase().caller(), at.reference())
         + "/files?to="
-        + Addresses.encoded(at.review() + "/" + at.step() + "/" + at.agency())
+        + Urls.encode(at.review() + "/" + at.step() + "/" + at.agency())
         + "#attach";
   }
 
-  private static String due(Due due, Instant now) {
+  private static String due(StepDeadline due, Instant now) {
     return due.day()
-        .map(Civil::words)
+        .map(LondonTime::format)
         .map(
             day ->
                 due.late(now)
@@ -186,7 +193,7 @@ public record ReturnPage(
   private static String saved(ReturnView view) {
     return view.saved().stream()
         .max(Comparator.comparing(Saved::at))
-        .map(last -> "Last saved by " + last.by() + " on " + Civil.words(last.at()) + ".")
+        .map(last -> "Last saved by " + last.by() + " on " + LondonTime.format(last.at()) + ".")
         .orElse("");
   }
 
@@ -199,16 +206,16 @@ public record ReturnPage(
         + sent.when().words()
         + "."
         + sent.read()
-            .map(at -> " Those who decide have read it, first on " + Civil.words(at) + ".")
+            .map(at -> " Those who decide have read it, first on " + LondonTime.format(at) + ".")
             .orElse("");
   }
 
   /** Groups the questions by option, starting with those that apply to all options. */
   private static List<Section> sections(ReturnForm form, List<FieldError> wrong) {
-    Submitted shown = form.revision().shownAgain();
+    FormData shown = form.revision().forRedisplay();
     Map<Set<String>, List<Question>> by = new LinkedHashMap<>();
     by.put(Set.of(), new ArrayList<>());
-    for (Ask ask : form.view().asks()) {
+    for (PathwayQuestion ask : form.view().asks()) {
       if (!form.fields().contains(ask.field())) {
         continue;
       }
@@ -224,19 +231,19 @@ public record ReturnPage(
                   wrong));
     }
     return by.entrySet().stream()
-        .filter(one -> !one.getValue().isEmpty())
-        .map(one -> new Section(heading(one.getKey(), form.options()), one.getValue()))
+        .filter(group -> !group.getValue().isEmpty())
+        .map(group -> new Section(heading(group.getKey(), form.options()), group.getValue()))
         .toList();
   }
 
   private static ChronologyLine chronology(
-      ChronologyRows its, ReturnForm form, List<FieldError> wrong) {
+      DraftChronology draftChronology, ReturnForm form, List<FieldError> wrong) {
     return new ChronologyLine(
-        form.options().size() < 2 ? "" : heading(its.ask().onlyFor(), form.options()),
-        its.field().label(),
-        its.field().hint().orElse(""),
-        its.says(),
-        FieldError.with(FormAnswers.ANSWER + its.field().id(), wrong));
+        form.options().size() < 2 ? "" : heading(draftChronology.ask().onlyFor(), form.options()),
+        draftChronology.field().label(),
+        draftChronology.field().hint().orElse(""),
+        draftChronology.summary(),
+        FieldError.messageFor(FormAnswers.ANSWER + draftChronology.field().id(), wrong));
   }
 
   private static String heading(Set<String> only, List<Option> options) {

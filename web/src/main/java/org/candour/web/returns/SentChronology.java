@@ -7,11 +7,11 @@ import org.candour.casework.cases.CaseView;
 import org.candour.criteria.Value;
 import org.candour.form.Field;
 import org.candour.form.FieldKind;
-import org.candour.journal.Entry;
+import org.candour.journal.JournalEntry;
 import org.candour.wording.CorrectedEntry;
 
 /** The chronology submitted with a case entry, with any corrections applied. */
-record SentChronology(CaseView view, Entry entry, Field field, Value value) {
+record SentChronology(CaseView view, JournalEntry entry, Field field, Value value) {
 
   /**
    * Returns the chronology of the entry with the given sequence number, or empty if there is none
@@ -24,11 +24,14 @@ record SentChronology(CaseView view, Entry entry, Field field, Value value) {
             entry ->
                 view.words().fields(entry).stream()
                     .filter(field -> field.kind() == FieldKind.CHRONOLOGY)
-                    .map(field -> new SentChronology(view, entry, field, now(view, entry, field))))
+                    .map(
+                        field ->
+                            new SentChronology(
+                                view, entry, field, correctedValue(view, entry, field))))
         .findFirst();
   }
 
-  private static Value now(CaseView view, Entry entry, Field field) {
+  private static Value correctedValue(CaseView view, JournalEntry entry, Field field) {
     return new CorrectedEntry(entry, view.history())
         .answers()
         .getOrDefault(field.id(), new Value.NotKnown());

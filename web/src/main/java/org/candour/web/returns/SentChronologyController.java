@@ -14,13 +14,13 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Map;
 import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.casework.store.ReadKind;
 import org.candour.criteria.Value;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.shared.PageCallers;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.candour.web.shared.Pager;
-import org.candour.web.shared.Pages;
 
 /** Shows the chronology submitted with an entry, to any user who may read that entry. */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology")
@@ -29,12 +29,12 @@ import org.candour.web.shared.Pages;
 public class SentChronologyController {
   private static final int SIZE = 250;
 
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   /** View model of one page of the chronology. */
   public record SentPage(
-      CaseHead head,
+      CaseHeader head,
       String label,
       String from,
       String says,
@@ -51,35 +51,40 @@ public class SentChronologyController {
       @QueryParam("page") @DefaultValue("1") int page,
       @Context SecurityContext security) {
     CaseView view = callers.openCase(partnership, reference, ReadKind.HISTORY, security);
-    String address = CaseHead.address(view.caller(), reference);
+    String address = CaseHeader.url(view.caller(), reference);
     if (!view.toDeclare().isEmpty()) {
-      return Pages.goTo(address + "/declare");
+      return PageResponses.redirectTo(address + "/declare");
     }
     return SentChronology.at(view, place)
         .map(
-            its ->
+            sentChronology ->
                 pages.show(
                     "returns/sent.vm",
-                    CaseHead.below(view, its.field().label()),
-                    page(its, Math.max(1, page), address + "/history/" + place + "/chronology")))
-        .orElseGet(() -> Pages.goTo(address + "/history"));
+                    CaseHeader.subpage(view, sentChronology.field().label()),
+                    page(
+                        sentChronology,
+                        Math.max(1, page),
+                        address + "/history/" + place + "/chronology")))
+        .orElseGet(() -> PageResponses.redirectTo(address + "/history"));
   }
 
-  private static SentPage page(SentChronology its, int page, String address) {
-    List<Map<String, Value>> all = its.entries();
+  private static SentPage page(SentChronology sentChronology, int page, String address) {
+    List<Map<String, Value>> all = sentChronology.entries();
     int from = Math.min(all.size(), (page - 1) * SIZE);
     List<List<String>> rows =
         all.subList(from, Math.min(all.size(), from + SIZE)).stream()
-            .map(entry -> ChronologyPage.cells(its.field(), entry))
+            .map(entry -> ChronologyPage.cells(sentChronology.field(), entry))
             .toList();
     return new SentPage(
-        CaseHead.of(its.view(), "/history"),
-        its.field().label(),
-        its.view().words().title(its.entry()) + ", " + its.entry().stamp().happened().words(),
-        its.field().words(its.value()),
+        CaseHeader.of(sentChronology.view(), "/history"),
+        sentChronology.field().label(),
+        sentChronology.view().words().title(sentChronology.entry())
+            + ", "
+            + sentChronology.entry().stamp().happened().words(),
+        sentChronology.field().words(sentChronology.value()),
         address + "/workbook",
-        its.field().parts().stream().map(part -> part.field().label()).toList(),
+        sentChronology.field().parts().stream().map(part -> part.field().label()).toList(),
         rows,
-        Pager.of(new Lists.Page<>(rows, page, SIZE, all.size()), address + "?page="));
+        Pager.of(new ListRows.Page<>(rows, page, SIZE, all.size()), address + "?page="));
   }
 }

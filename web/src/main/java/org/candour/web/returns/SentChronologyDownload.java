@@ -11,9 +11,9 @@ import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.store.ReadKind;
 import org.candour.edge.Heavy;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /**
  * Downloads the chronology submitted with an entry as a workbook. It renders no page, so it is not
@@ -22,7 +22,7 @@ import org.candour.web.shared.Pages;
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology/workbook")
 @RequestScoped
 public class SentChronologyDownload {
-  @Inject PageCallers callers;
+  @Inject PageCallerResolver callers;
 
   @GET
   @Heavy
@@ -33,8 +33,11 @@ public class SentChronologyDownload {
       @Context SecurityContext security) {
     CaseView view = callers.openCase(partnership, reference, ReadKind.HISTORY, security);
     return SentChronology.at(view, place)
-        .filter(its -> view.toDeclare().isEmpty())
-        .map(its -> ChronologyDownload.file(its.field(), its.entries()))
-        .orElseGet(() -> Pages.goTo(CaseHead.address(view.caller(), reference) + "/history"));
+        .filter(sentChronology -> view.toDeclare().isEmpty())
+        .map(
+            sentChronology ->
+                ChronologyDownload.file(sentChronology.field(), sentChronology.entries()))
+        .orElseGet(
+            () -> PageResponses.redirectTo(CaseHeader.url(view.caller(), reference) + "/history"));
   }
 }

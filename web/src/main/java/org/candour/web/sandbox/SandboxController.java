@@ -17,23 +17,23 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.operating.sandbox.SandboxService;
 import org.candour.operating.sandbox.SandboxState;
-import org.candour.operating.sandbox.Sandboxing;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.sandbox.note.SandboxNote;
-import org.candour.web.shared.Addresses;
-import org.candour.web.shared.Done;
+import org.candour.web.sandbox.note.SandboxBanner;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,10 +46,10 @@ import org.jspecify.annotations.Nullable;
 public class SandboxController {
   private static final int WEEK = 7;
 
-  @Inject Sandboxing sandboxing;
+  @Inject SandboxService sandboxing;
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -61,25 +61,26 @@ public class SandboxController {
   @GET
   public Response show(
       @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Optional<SandboxState> inside = inside();
+    Optional<SandboxState> inside = currentSandbox();
     if (inside.isPresent()) {
       return pages.show(
           "sandbox/inside.vm",
           Page.plain("Sandbox"),
-          InsidePage.of(inside.get(), Addresses.of("p", partnership)));
+          SandboxControlsPage.of(inside.get(), Urls.of("p", partnership)));
     }
-    return outside(200, callers.enter(partnership, security), List.of(), Done.words(done));
+    return showLaunchPage(
+        200, callers.requireCaller(partnership, security), List.of(), FlashMessage.textFor(done));
   }
 
-  private Response outside(int status, Caller caller, List<Reason> wrong, String done) {
+  private Response showLaunchPage(int status, Caller caller, List<Reason> wrong, String done) {
     return pages.show(
         status,
         "sandbox/outside.vm",
         Page.of(caller, MenuSection.POLICY, "Try your policy in a sandbox")
             .failing(!wrong.isEmpty())
-            .saying(done),
-        OutsidePage.of(
-            Addresses.of("p", partnership),
+            .withBanner(done),
+        SandboxLaunchPage.of(
+            Urls.of("p", partnership),
             sandboxing.of(caller.who().partnership()),
             casework.drafts().open(caller.who()).filter(draft -> caller.runs()),
             caller.runs(),
@@ -87,46 +88,49 @@ public class SandboxController {
   }
 
   @POST
-  @Paced(Pace.REFERRAL)
+  @RateLimited(RateLimit.REFERRAL)
   public Response change(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Submitted said = new Submitted(sent);
-    if (inside().isEmpty()) {
-      return fromOutside(callers.enter(partnership, security), said);
+    FormData formData = new FormData(sent);
+    if (currentSandbox().isEmpty()) {
+      return openOrClose(callers.requireCaller(partnership, security), formData);
     }
     PartnershipId sandbox = new PartnershipId(partnership);
-    SandboxState state = inside().get();
-    switch (said.text("go")) {
-      case "day" -> sandboxing.forward(sandbox, 1);
-      case "week" -> sandboxing.forward(sandbox, WEEK);
-      case "next" -> sandboxing.toTheNextDue(state);
-      default -> said.person("plays").ifPresent(plays -> sandboxing.play(sandbox, person(), plays));
+    SandboxState state = currentSandbox().get();
+    switch (formData.text("go")) {
+      case "day" -> sandboxing.advanceClock(sandbox, 1);
+      case "week" -> sandboxing.advanceClock(sandbox, WEEK);
+      case "next" -> sandboxing.advanceToNextDeadline(state);
+      default ->
+          formData.person("plays").ifPresent(plays -> sandboxing.actAs(sandbox, realUser(), plays));
     }
-    return Pages.goTo(work(sandbox));
+    return PageResponses.redirectTo(work(sandbox));
   }
 
   /** Opens a sandbox with the policy in force or a draft, or closes it. */
-  private Response fromOutside(Caller caller, Submitted said) {
-    if (said.text("go").equals("close")) {
-      String url = Addresses.of("p", partnership, "sandbox");
-      return sandboxing.close(caller) ? Pages.goTo(url, Done.SANDBOX_CLOSED) : Pages.goTo(url);
+  private Response openOrClose(Caller caller, FormData formData) {
+    if (formData.text("go").equals("close")) {
+      String url = Urls.of("p", partnership, "sandbox");
+      return sandboxing.close(caller)
+          ? PageResponses.redirectTo(url, FlashMessage.SANDBOX_CLOSED)
+          : PageResponses.redirectTo(url);
     }
-    String draft = said.text("draft");
+    String draft = formData.text("draft");
     return OutcomePage.of(
         draft.isEmpty() ? sandboxing.begin(caller) : sandboxing.begin(caller, draft),
-        sandbox -> Pages.goTo(Addresses.of("p", sandbox.value(), "sandbox")),
-        (status, reasons) -> outside(status, caller, reasons, ""));
+        sandbox -> PageResponses.redirectTo(Urls.of("p", sandbox.value(), "sandbox")),
+        (status, reasons) -> showLaunchPage(status, caller, reasons, ""));
   }
 
-  private PersonId person() {
-    return (PersonId) request.getAttribute(SandboxParts.PERSON);
+  private PersonId realUser() {
+    return (PersonId) request.getAttribute(SandboxImpersonationFilter.PERSON);
   }
 
-  private Optional<SandboxState> inside() {
-    return Optional.ofNullable(request.getAttribute(SandboxNote.OF_REQUEST))
+  private Optional<SandboxState> currentSandbox() {
+    return Optional.ofNullable(request.getAttribute(SandboxBanner.OF_REQUEST))
         .map(SandboxState.class::cast);
   }
 
   private static String work(PartnershipId sandbox) {
-    return Addresses.of("p", sandbox.value(), "work");
+    return Urls.of("p", sandbox.value(), "work");
   }
 }

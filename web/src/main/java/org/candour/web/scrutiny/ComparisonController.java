@@ -12,16 +12,16 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
-import org.candour.scrutiny.Scrutiny;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.scrutiny.ScrutinyStatisticsService;
 import org.candour.tenancy.PersonId;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.web.shared.Link;
-import org.candour.web.shared.Now;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
 
 /** Compares partnerships side by side. */
 @Path("scrutiny")
@@ -30,29 +30,29 @@ import org.candour.web.shared.Pages;
 public class ComparisonController {
   private static final String TITLE = "Scrutiny across partnerships";
 
-  @Inject Scrutiny scrutiny;
-  @Inject Pages pages;
-  @Inject Now now;
+  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
 
   /**
    * Shows the comparison. Responds with 404 unless a partnership has appointed the user as a
    * scrutineer.
    */
   @GET
-  @Paced(Pace.COMPARISON)
+  @RateLimited(RateLimit.COMPARISON)
   public Response compare(
       @QueryParam("received") @DefaultValue("") String received,
       @Context SecurityContext security) {
-    PersonId person = PageCallers.person(security);
+    PersonId person = PageCallerResolver.person(security);
     if (!scrutiny.scrutinises(person)) {
       throw new NotFoundException();
     }
-    LocalDate today = Civil.dayOf(now.instant());
-    Asked asked = Asked.of(received, today);
+    LocalDate today = LondonTime.dayOf(now.instant());
+    ReportingPeriodChoice asked = ReportingPeriodChoice.of(received, today);
     return pages.show(
         "scrutiny/compare.vm",
-        Page.plain(TITLE).under(Link.to("Your partnerships", "/")),
-        ComparedPage.of(
+        Page.plain(TITLE).withBreadcrumbs(Link.to("Your partnerships", "/")),
+        PartnershipComparisonPage.of(
             scrutiny.compare(person, asked.period()), asked, asked.links("/scrutiny", today)));
   }
 }

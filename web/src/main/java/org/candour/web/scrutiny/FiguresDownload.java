@@ -11,14 +11,14 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.edge.ListAnswer;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
-import org.candour.scrutiny.Concern;
-import org.candour.scrutiny.Scrutiny;
-import org.candour.time.Civil;
-import org.candour.web.shared.Now;
-import org.candour.web.shared.PageCallers;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.edge.WorkbookDownload;
+import org.candour.scrutiny.ScrutinyConcern;
+import org.candour.scrutiny.ScrutinyStatisticsService;
+import org.candour.time.LondonTime;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
 
 /**
  * Downloads a partnership's figures for a year as a spreadsheet. It renders no page, so it is not
@@ -27,24 +27,24 @@ import org.candour.web.shared.PageCallers;
 @Path("p/{partnership}/spreadsheets/figures")
 @RequestScoped
 public class FiguresDownload {
-  @Inject Scrutiny scrutiny;
-  @Inject PageCallers callers;
-  @Inject Now now;
+  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject PageCallerResolver callers;
+  @Inject PageClock now;
 
   /** Returns the spreadsheet to the scrutineer or the business unit. */
   @GET
-  @Paced(Pace.COMPARISON)
+  @RateLimited(RateLimit.COMPARISON)
   public Response figures(
       @PathParam("partnership") String partnership,
       @QueryParam("received") @DefaultValue("") String received,
       @QueryParam("show") @DefaultValue("") String show,
       @Context SecurityContext security) {
     return scrutiny
-        .file(
-            callers.enter(partnership, security).who(),
-            Asked.of(received, Civil.dayOf(now.instant())).period(),
-            Concern.of(show))
-        .map(ListAnswer::of)
+        .spreadsheet(
+            callers.requireCaller(partnership, security).who(),
+            ReportingPeriodChoice.of(received, LondonTime.dayOf(now.instant())).period(),
+            ScrutinyConcern.of(show))
+        .map(WorkbookDownload::of)
         .orElseThrow(NotFoundException::new);
   }
 }

@@ -6,40 +6,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
-import org.candour.casework.command.Period;
+import org.candour.casework.command.InclusiveDateRange;
 import org.candour.casework.request.Caller;
-import org.candour.engine.scrutiny.Sample;
+import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.pathway.ReviewType;
 import org.candour.rule.Reason;
-import org.candour.web.form.Dated;
+import org.candour.web.form.DateInput;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.form.Submitted;
 
 /**
  * The form on which a scrutineer specifies a sample.
  *
- * @param begun whether it has not been submitted yet, so that it shows defaults
+ * @param isNew whether it has not been submitted yet, so that it shows defaults
  */
-record SampleForm(Caller caller, Submitted said, LocalDate today, boolean begun) {
+record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) {
   static final String FROM = "from";
   static final String TO = "to";
   static final String CONCEPT = "concept";
   static final String SIZE = "size";
   static final String SEED = "seed";
-  private static final SecureRandom CHANCE = new SecureRandom();
-  private static final int USUAL = 10;
-  private static final int LOWEST = 10_000_000;
+  private static final SecureRandom RANDOM = new SecureRandom();
+  private static final int DEFAULT_SIZE = 10;
+  private static final int MIN_SEED = 10_000_000;
   private static final int DIGITS = 6;
 
   Parts from() {
-    return begun ? parts(Period.yearTo(today).from()) : Parts.of(FROM, said);
+    return isNew ? parts(InclusiveDateRange.yearTo(today).from()) : Parts.of(FROM, said);
   }
 
   Parts to() {
-    return begun ? parts(today) : Parts.of(TO, said);
+    return isNew ? parts(today) : Parts.of(TO, said);
   }
 
   private static Parts parts(LocalDate day) {
@@ -51,19 +51,23 @@ record SampleForm(Caller caller, Submitted said, LocalDate today, boolean begun)
   }
 
   String size() {
-    return begun ? Integer.toString(USUAL) : said.text(SIZE);
+    return isNew ? Integer.toString(DEFAULT_SIZE) : said.text(SIZE);
   }
 
   /** Returns the submitted seed, or a random one for a new form. */
   String seed() {
-    return begun ? Integer.toString(LOWEST + CHANCE.nextInt(LOWEST * 9)) : said.text(SEED);
+    return isNew ? Integer.toString(MIN_SEED + RANDOM.nextInt(MIN_SEED * 9)) : said.text(SEED);
   }
 
   /** Returns the partnership's current kinds of review, plus "any". */
   List<Pick> kinds() {
     List<Pick> kinds = new ArrayList<>();
     kinds.add(new Pick("", "Any kind of review", said.text(CONCEPT).isEmpty()));
-    concepts().forEach(c -> kinds.add(new Pick(c, ComparedPage.capital(c), said.is(CONCEPT, c))));
+    concepts()
+        .forEach(
+            c ->
+                kinds.add(
+                    new Pick(c, PartnershipComparisonPage.capitalise(c), said.is(CONCEPT, c))));
     return kinds;
   }
 
@@ -75,10 +79,10 @@ record SampleForm(Caller caller, Submitted said, LocalDate today, boolean begun)
         .toList();
   }
 
-  List<FieldError> wrong() {
+  List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
-    wrong(FROM, "The first day", wrong);
-    wrong(TO, "The last day", wrong);
+    errors(FROM, "The first day", wrong);
+    errors(TO, "The last day", wrong);
     if (wrong.isEmpty() && day(TO).orElse(today).isBefore(day(FROM).orElse(today))) {
       wrong.add(FieldError.input(TO, "The last day must be the same as or after the first day"));
     }
@@ -86,23 +90,24 @@ record SampleForm(Caller caller, Submitted said, LocalDate today, boolean begun)
       wrong.add(FieldError.input(CONCEPT, "Choose a kind of review from the list"));
     }
     int size = number();
-    if (size < 1 || size > Sample.MOST) {
+    if (size < 1 || size > SampleDraw.MOST) {
       wrong.add(
-          FieldError.input(SIZE, "How many cases must be a whole number from 1 to " + Sample.MOST));
+          FieldError.input(
+              SIZE, "How many cases must be a whole number from 1 to " + SampleDraw.MOST));
     }
-    if (!Sample.isSeed(said.text(SEED))) {
+    if (!SampleDraw.isSeed(said.text(SEED))) {
       wrong.add(
           FieldError.input(
               SEED,
               "The seed must be 1 to "
-                  + Sample.LONGEST_SEED
+                  + SampleDraw.LONGEST_SEED
                   + " letters from a to z, digits or hyphens, without spaces"));
     }
     return wrong;
   }
 
-  private void wrong(String field, String name, List<FieldError> wrong) {
-    Dated dated = Dated.read(field, said);
+  private void errors(String field, String name, List<FieldError> wrong) {
+    DateInput dated = DateInput.read(field, said);
     dated.wrong().ifPresent(w -> wrong.add(FieldError.input(field, name + " " + w)));
     if (dated.when().isEmpty() && dated.wrong().isEmpty()) {
       wrong.add(FieldError.input(field, "Enter the " + name.substring("The ".length())));
@@ -110,7 +115,7 @@ record SampleForm(Caller caller, Submitted said, LocalDate today, boolean begun)
   }
 
   private Optional<LocalDate> day(String field) {
-    return Dated.read(field, said).when().map(w -> w.day());
+    return DateInput.read(field, said).when().map(w -> w.day());
   }
 
   private int number() {
@@ -120,7 +125,7 @@ record SampleForm(Caller caller, Submitted said, LocalDate today, boolean begun)
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError wrong(Reason reason) {
+  FieldError errors(Reason reason) {
     return FieldError.of(
         reason, reason.field().filter(List.of(FROM, TO, CONCEPT, SIZE, SEED)::contains).orElse(""));
   }

@@ -8,8 +8,8 @@ import org.candour.casework.request.Caller;
 import org.candour.casework.scrutiny.SampleView;
 import org.candour.casework.scrutiny.SampleView.Drawn;
 import org.candour.casework.scrutiny.SampleView.Repeated;
-import org.candour.time.Civil;
-import org.candour.web.form.Line;
+import org.candour.time.LondonTime;
+import org.candour.web.form.AnswerLine;
 
 /**
  * View model of one sample.
@@ -25,7 +25,7 @@ import org.candour.web.form.Line;
  */
 public record SamplePage(
     String title,
-    List<Line> lines,
+    List<AnswerLine> lines,
     String method,
     String withheld,
     boolean same,
@@ -74,17 +74,18 @@ public record SamplePage(
         "/p/" + caller.who().partnership().value() + "/people/history#entry-" + row.place());
   }
 
-  private static List<Line> lines(SampleView view) {
+  private static List<AnswerLine> lines(SampleView view) {
     SampleView.Row row = view.row();
-    List<Line> lines = new ArrayList<>();
-    lines.add(new Line("Drawn by", row.by() + ", " + row.capacity()));
-    lines.add(new Line("Drawn on", Civil.words(row.at())));
-    lines.add(new Line("Drawn from", SamplesPage.from(row)));
+    List<AnswerLine> lines = new ArrayList<>();
+    lines.add(new AnswerLine("Drawn by", row.by() + ", " + row.capacity()));
+    lines.add(new AnswerLine("Drawn on", LondonTime.format(row.at())));
+    lines.add(new AnswerLine("Drawn from", SamplesPage.from(row)));
     lines.add(
-        new Line("Asked for", row.size().map(s -> asked(s, view)).orElse(SamplesPage.NOT_SHOWN)));
-    lines.add(new Line("Seed", row.seed()));
+        new AnswerLine(
+            "Asked for", row.size().map(s -> asked(s, view)).orElse(SamplesPage.NOT_SHOWN)));
+    lines.add(new AnswerLine("Seed", row.seed()));
     if (view.repeated().isEmpty()) {
-      lines.add(new Line("Drawn again now", SamplesPage.NOT_SHOWN));
+      lines.add(new AnswerLine("Drawn again now", SamplesPage.NOT_SHOWN));
     }
     return lines;
   }
@@ -122,7 +123,7 @@ public record SamplePage(
             + ", and for you there are "
             + again.population()
             + " now. So it is not drawn again: the cases on this page are those of "
-            + Civil.words(Civil.dayOf(view.row().at()))
+            + LondonTime.format(LondonTime.dayOf(view.row().at()))
             + ".");
     if (again.added() > 0) {
       says.add(SamplesPage.cases(again.added()) + " added since.");
@@ -137,12 +138,14 @@ public record SamplePage(
   }
 
   private static Row row(Drawn drawn, Caller caller) {
-    String aCase = ScrutinyAddress.aCase(caller, drawn.reference());
+    String aCase = ScrutinyUrls.caseUrl(caller, drawn.reference());
     return new Row(
         drawn.reference(),
         aCase,
-        drawn.concepts().stream().map(ComparedPage::capital).collect(Collectors.joining(", ")),
-        drawn.received().map(Civil::words).orElse("Not known"),
+        drawn.concepts().stream()
+            .map(PartnershipComparisonPage::capitalise)
+            .collect(Collectors.joining(", ")),
+        drawn.received().map(LondonTime::format).orElse("Not known"),
         drawn.number(),
         notes(drawn.notes()),
         aCase + "/scrutiny");

@@ -17,18 +17,18 @@ import java.util.List;
 import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
 import org.candour.casework.scrutiny.SampleView;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
-import org.candour.time.Civil;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.time.LondonTime;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
+import org.candour.web.shared.FlashMessage;
 import org.candour.web.shared.Link;
-import org.candour.web.shared.Now;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,58 +40,62 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class SamplesController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
-  @Inject Now now;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
 
   @PathParam("partnership")
   String partnership = "";
 
   @GET
   public Response list(@Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    return show(200, form(caller, Submitted.nothing(), true), List.of());
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, form(caller, FormData.empty(), true), List.of());
   }
 
   @POST
-  @Paced(Pace.COMPARISON)
+  @RateLimited(RateLimit.COMPARISON)
   public Response draw(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(sent);
-    SampleForm form = form(caller, said, false);
-    if (!form.wrong().isEmpty()) {
-      return show(422, form, form.wrong());
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    SampleForm form = form(caller, formData, false);
+    if (!form.errors().isEmpty()) {
+      return show(422, form, form.errors());
     }
     return OutcomePage.of(
-        casework.scrutiny().draw(caller.who(), form.command(), TermsFields.terms(said)),
-        drawn -> Pages.goTo(ScrutinyAddress.sample(caller, drawn.row().place()), Done.DRAWN),
-        (status, reasons) -> show(status, form, reasons.stream().map(form::wrong).toList()));
+        casework
+            .scrutiny()
+            .draw(caller.who(), form.command(), CommandOptionFields.options(formData)),
+        drawn ->
+            PageResponses.redirectTo(
+                ScrutinyUrls.sample(caller, drawn.row().place()), FlashMessage.DRAWN),
+        (status, reasons) -> show(status, form, reasons.stream().map(form::errors).toList()));
   }
 
   /** Shows one sample and the result of redrawing it. */
   @GET
   @Path("{place: \\d{1,9}}")
-  @Paced(Pace.COMPARISON)
-  public Response one(
+  @RateLimited(RateLimit.COMPARISON)
+  public Response showSample(
       @PathParam("place") long place,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     SampleView view =
         casework.scrutiny().sample(caller.who(), place).orElseThrow(NotFoundException::new);
     SamplePage page = SamplePage.of(view, caller);
     return pages.show(
         "scrutiny/sample.vm",
-        ScrutinyAddress.page(caller, page.title())
-            .under(
-                Link.to("Scrutiny", ScrutinyAddress.reviews(caller)),
-                Link.to("Samples for audits", ScrutinyAddress.samples(caller)))
-            .saying(Done.words(done)),
+        ScrutinyUrls.page(caller, page.title())
+            .withBreadcrumbs(
+                Link.to("Scrutiny", ScrutinyUrls.reviews(caller)),
+                Link.to("Samples for audits", ScrutinyUrls.samples(caller)))
+            .withBanner(FlashMessage.textFor(done)),
         page);
   }
 
-  private SampleForm form(Caller caller, Submitted said, boolean begun) {
-    return new SampleForm(caller, said, Civil.dayOf(now.instant()), begun);
+  private SampleForm form(Caller caller, FormData formData, boolean begun) {
+    return new SampleForm(caller, formData, LondonTime.dayOf(now.instant()), begun);
   }
 
   private Response show(int status, SampleForm form, List<FieldError> wrong) {
@@ -101,7 +105,7 @@ public class SamplesController {
     return pages.show(
         status,
         "scrutiny/samples.vm",
-        ScrutinyAddress.page(caller, "Samples for audits").failing(!wrong.isEmpty()),
+        ScrutinyUrls.page(caller, "Samples for audits").failing(!wrong.isEmpty()),
         SamplesPage.of(rows, form, wrong));
   }
 }

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.UUID;
 import org.candour.casework.request.Caller;
 import org.candour.casework.scrutiny.SampleView;
-import org.candour.engine.scrutiny.Sample;
-import org.candour.time.Civil;
+import org.candour.engine.scrutiny.SampleDraw;
+import org.candour.time.LondonTime;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.Question.Parts;
@@ -41,14 +41,14 @@ public record SamplesPage(
   static SamplesPage of(List<SampleView.Row> rows, SampleForm form, List<FieldError> wrong) {
     Caller caller = form.caller();
     return new SamplesPage(
-        ScrutinyAddress.tabs(caller, ScrutinyAddress.samples(caller)),
+        ScrutinyUrls.tabs(caller, ScrutinyUrls.samples(caller)),
         caller.scrutinises(),
-        ScrutinyAddress.samples(caller),
+        ScrutinyUrls.samples(caller),
         form.from(),
         form.to(),
         form.kinds(),
         form.size(),
-        Sample.MOST,
+        SampleDraw.MOST,
         form.seed(),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong),
@@ -58,9 +58,9 @@ public record SamplesPage(
 
   private static Row row(SampleView.Row row, Caller caller) {
     return new Row(
-        ScrutinyAddress.sample(caller, row.place()),
+        ScrutinyUrls.sample(caller, row.place()),
         title(row),
-        Civil.words(row.at()),
+        LondonTime.format(row.at()),
         row.by() + ", " + row.capacity(),
         from(row),
         row.seed());
@@ -82,7 +82,10 @@ public record SamplesPage(
     String words = row.frame().words();
     return row.population()
         .map(all -> all + " " + words)
-        .orElse(ComparedPage.capital(words) + ". How many: " + NOT_SHOWN.toLowerCase(Locale.UK));
+        .orElse(
+            PartnershipComparisonPage.capitalise(words)
+                + ". How many: "
+                + NOT_SHOWN.toLowerCase(Locale.UK));
   }
 
   /** Explains why some figures are hidden; empty if none are. */

@@ -3,9 +3,9 @@ package org.candour.web.shared;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
-import org.candour.engine.progress.Due;
-import org.candour.time.At;
-import org.candour.time.Civil;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.time.AtInstant;
+import org.candour.time.LondonTime;
 
 /**
  * A status badge. It has a shape, text and a colour, so that its meaning never depends on just one
@@ -14,7 +14,7 @@ import org.candour.time.Civil;
  * @param look the name of its shape and colour in the style sheet
  */
 public record Badge(Look look, String words) {
-  private static final int SOON = 3;
+  private static final int DUE_SOON_DAYS = 3;
 
   /** The badge styles. */
   public enum Look {
@@ -32,11 +32,11 @@ public record Badge(Look look, String words) {
 
   /** Returns the badge for an open deadline, counted in London days. */
   public static Badge due(Instant dueBefore, Instant now) {
-    return open(lastDay(dueBefore), !now.isBefore(dueBefore), Civil.dayOf(now));
+    return open(lastDay(dueBefore), !now.isBefore(dueBefore), LondonTime.dayOf(now));
   }
 
   /** Returns the badge for a step's deadline. */
-  public static Badge of(Due due, Instant now) {
+  public static Badge of(StepDeadline due, Instant now) {
     return switch (due.state()) {
       case MET -> new Badge(Look.DONE, due.dueBefore().isPresent() ? "Done in time" : "Done");
       case MET_LATE ->
@@ -61,21 +61,21 @@ public record Badge(Look look, String words) {
    * target.
    */
   public static Badge listed(Instant dueBefore, boolean overdue, Instant now) {
-    return aimed(!overdue, dueBefore, now);
+    return forTargetOrDeadline(!overdue, dueBefore, now);
   }
 
   /** Returns the badge for a running deadline, giving any lateness in the unit of its limit. */
-  private static Badge running(Due due, Instant dueBefore, Instant now) {
-    return due.lateAt(new At(now))
+  private static Badge running(StepDeadline due, Instant dueBefore, Instant now) {
+    return due.lateAt(new AtInstant(now))
         .map(
             by ->
                 due.target()
                     ? new Badge(Look.RISK, "Target passed by " + by)
                     : new Badge(Look.OVER, "Overdue by " + by))
-        .orElseGet(() -> aimed(due.target(), dueBefore, now));
+        .orElseGet(() -> forTargetOrDeadline(due.target(), dueBefore, now));
   }
 
-  private static Badge aimed(boolean target, Instant dueBefore, Instant now) {
+  private static Badge forTargetOrDeadline(boolean target, Instant dueBefore, Instant now) {
     Badge plain = due(dueBefore, now);
     return target && plain.look == Look.OVER
         ? new Badge(Look.RISK, plain.words.replace("Overdue", "Target passed"))
@@ -88,7 +88,7 @@ public record Badge(Look look, String words) {
       return new Badge(Look.OVER, days == 0 ? "Overdue since today" : "Overdue by " + count(-days));
     }
     String words = days == 0 ? "Due today" : days == 1 ? "Due tomorrow" : "Due in " + count(days);
-    return new Badge(days <= SOON ? Look.RISK : Look.TRACK, words);
+    return new Badge(days <= DUE_SOON_DAYS ? Look.RISK : Look.TRACK, words);
   }
 
   private static String count(long days) {
@@ -97,6 +97,6 @@ public record Badge(Look look, String words) {
 
   /** Returns the last day that is in time for a deadline given as an exclusive instant. */
   public static LocalDate lastDay(Instant dueBefore) {
-    return Civil.lastDay(dueBefore);
+    return LondonTime.lastDay(dueBefore);
   }
 }

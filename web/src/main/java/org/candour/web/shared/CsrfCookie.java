@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.edge.PublicAddress;
+import org.candour.edge.PublicUrl;
 import org.eclipse.krazo.security.CsrfToken;
 import org.eclipse.krazo.security.CsrfTokenStrategy;
 import org.jspecify.annotations.Nullable;
@@ -26,36 +26,36 @@ public final class CsrfCookie implements CsrfTokenStrategy {
   private static final int BYTES = 24;
 
   private final SecureRandom random = new SecureRandom();
-  private final PublicAddress address;
+  private final PublicUrl address;
   private final String name;
 
   /** Creates the strategy for the service at the given public URL. */
-  public CsrfCookie(PublicAddress address) {
+  public CsrfCookie(PublicUrl address) {
     this.address = address;
     this.name = address.cookieName("candour-form");
   }
 
   /** Creates the strategy for the configured public URL. */
   public static CsrfCookie ofThisService() {
-    return new CsrfCookie(PublicAddress.ofThisService());
+    return new CsrfCookie(PublicUrl.fromConfig());
   }
 
   @Override
   public Optional<CsrfToken> getToken(
       HttpServletRequest request, HttpServletResponse response, boolean create) {
-    Optional<String> held = held(request);
-    return held.isPresent() || !create
-        ? held.map(CsrfCookie::token)
-        : Optional.of(token(given(request, response)));
+    Optional<String> existing = currentToken(request);
+    return existing.isPresent() || !create
+        ? existing.map(CsrfCookie::token)
+        : Optional.of(token(issueToken(request, response)));
   }
 
   /** Whether a submitted token matches the browser's CSRF cookie. */
-  public boolean ours(HttpServletRequest request, @Nullable String token) {
-    return held(request).filter(h -> h.equals(token)).isPresent();
+  public boolean isValid(HttpServletRequest request, @Nullable String token) {
+    return currentToken(request).filter(h -> h.equals(token)).isPresent();
   }
 
   /** Returns the browser's current token, including one issued during this request. */
-  Optional<String> held(HttpServletRequest request) {
+  Optional<String> currentToken(HttpServletRequest request) {
     Object fresh = request.getAttribute(FRESH);
     Cookie[] cookies = request.getCookies();
     return fresh instanceof String value
@@ -67,7 +67,7 @@ public final class CsrfCookie implements CsrfTokenStrategy {
             .findFirst();
   }
 
-  private String given(HttpServletRequest request, HttpServletResponse response) {
+  private String issueToken(HttpServletRequest request, HttpServletResponse response) {
     byte[] bytes = new byte[BYTES];
     random.nextBytes(bytes);
     String value = HexFormat.of().formatHex(bytes);
@@ -80,7 +80,7 @@ public final class CsrfCookie implements CsrfTokenStrategy {
    * Returns a {@code Set-Cookie} header value that deletes the token, which invalidates the
    * browser's open forms when another user signs in.
    */
-  public String forgotten() {
+  public String deletionHeader() {
     return name + "=" + address.cookieAttributes("Lax") + "; Max-Age=0";
   }
 

@@ -19,30 +19,32 @@ import java.nio.charset.StandardCharsets;
  */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public class ErrorPageFilter implements Filter {
-  @Inject Templates templates;
+  @Inject TemplateRenderer templates;
 
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
-    boolean page = request instanceof HttpServletRequest http && !isForPrograms(http);
+    boolean page = request instanceof HttpServletRequest http && !isApiRequest(http);
     chain.doFilter(
         request,
-        page && response instanceof HttpServletResponse http ? new AsPage(http) : response);
+        page && response instanceof HttpServletResponse http
+            ? new ErrorPageResponse(http)
+            : response);
   }
 
-  private static boolean isForPrograms(HttpServletRequest request) {
+  private static boolean isApiRequest(HttpServletRequest request) {
     String path = request.getRequestURI().substring(request.getContextPath().length());
     return path.equals("/api") || path.startsWith("/api/");
   }
 
-  private final class AsPage extends HttpServletResponseWrapper {
-    AsPage(HttpServletResponse response) {
+  private final class ErrorPageResponse extends HttpServletResponseWrapper {
+    ErrorPageResponse(HttpServletResponse response) {
       super(response);
     }
 
     @Override
     public void sendError(int status) throws IOException {
-      byte[] page = ProblemPage.of(status).page(templates).getBytes(StandardCharsets.UTF_8);
+      byte[] page = ProblemPage.of(status).render(templates).getBytes(StandardCharsets.UTF_8);
       resetBuffer();
       setStatus(status);
       setContentType("text/html;charset=UTF-8");

@@ -1,6 +1,6 @@
 package org.candour.web.shared;
 
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 
 /**
  * Paging by form buttons, for search results: a link would put the search text in the URL.
@@ -11,7 +11,7 @@ import org.candour.casework.request.Lists;
  */
 public record FormPager(String shown, int previous, int next) {
   /** For a page of results. From past the end, "previous" leads to the last page. */
-  public static FormPager of(Lists.Page<?> page) {
+  public static FormPager of(ListRows.Page<?> page) {
     return new FormPager(
         Pager.of(page, "").shown(),
         Math.min(page.number() - 1, page.pages()),

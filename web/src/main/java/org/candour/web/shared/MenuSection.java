@@ -24,7 +24,7 @@ public enum MenuSection {
     this.path = path;
   }
 
-  boolean isFor(Caller caller) {
+  boolean isVisibleTo(Caller caller) {
     return switch (this) {
       case SCRUTINY -> caller.scrutinises() || caller.runs();
       case SUBJECT_ACCESS -> caller.runs();

@@ -24,7 +24,7 @@ public record Page(
     List<Link> crumbs,
     String banner,
     boolean closed) {
-  static final Csrf NO_FORM = new Csrf("csrf", "");
+  static final CsrfField NO_FORM = new CsrfField("csrf", "");
 
   public Page {
     menu = List.copyOf(menu);
@@ -38,10 +38,10 @@ public record Page(
 
   /** Creates the layout for a partnership page in the given menu section. */
   public static Page of(Caller caller, MenuSection section, String title) {
-    String base = Addresses.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.who().partnership().value());
     List<Link> menu =
         List.of(MenuSection.values()).stream()
-            .filter(s -> s.isFor(caller))
+            .filter(s -> s.isVisibleTo(caller))
             .map(s -> new Link(s.label(), base + s.path(), s == section))
             .toList();
     return new Page(
@@ -74,7 +74,7 @@ public record Page(
   }
 
   /** Returns a copy with these breadcrumbs. */
-  public Page under(Link... above) {
+  public Page withBreadcrumbs(Link... above) {
     return new Page(
         title,
         failed,
@@ -96,7 +96,7 @@ public record Page(
   }
 
   /** Returns a copy with this flash message. */
-  public Page saying(String done) {
+  public Page withBanner(String done) {
     return new Page(
         title, failed, partnership, home, policy, user, capacity, menu, crumbs, done, closed);
   }

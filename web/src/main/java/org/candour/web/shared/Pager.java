@@ -2,26 +2,26 @@ package org.candour.web.shared;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 
 /**
  * Pagination links below a list: the first page, the last page and those next to the current one.
  *
  * @param shown the displayed row range and total, as text
  */
-public record Pager(String shown, List<Stop> stops, String previous, String next) {
+public record Pager(String shown, List<PageLink> stops, String previous, String next) {
   private static final int AROUND = 2;
 
   /** A link to one page, or an ellipsis if {@code href} is empty. */
-  public record Stop(String label, String href, boolean current) {}
+  public record PageLink(String label, String href, boolean current) {}
 
   /** Builds the links for a page of rows. The page number is appended to {@code address}. */
-  public static Pager of(Lists.Page<?> page, String address) {
+  public static Pager of(ListRows.Page<?> page, String address) {
     int pages = page.pages();
-    List<Stop> stops =
+    List<PageLink> stops =
         IntStream.rangeClosed(1, pages)
             .filter(n -> near(n, page.number(), pages) || edgeOfGap(n, page.number(), pages))
-            .mapToObj(n -> stop(n, page.number(), pages, address))
+            .mapToObj(n -> pageLink(n, page.number(), pages, address))
             .toList();
     return new Pager(
         shown(page),
@@ -38,13 +38,13 @@ public record Pager(String shown, List<Stop> stops, String previous, String next
     return Math.abs(n - current) == AROUND && !near(n, current, pages);
   }
 
-  private static Stop stop(int n, int current, int pages, String address) {
+  private static PageLink pageLink(int n, int current, int pages, String address) {
     return near(n, current, pages)
-        ? new Stop(Integer.toString(n), address + n, n == current)
-        : new Stop("⋯", "", false);
+        ? new PageLink(Integer.toString(n), address + n, n == current)
+        : new PageLink("⋯", "", false);
   }
 
-  private static String shown(Lists.Page<?> page) {
+  private static String shown(ListRows.Page<?> page) {
     if (page.rows().isEmpty()) {
       return "";
     }

@@ -16,7 +16,7 @@ import org.candour.edge.RequestId;
  */
 public record ProblemPage(
     int status, String title, List<String> paragraphs, List<String> texts, Resend again) {
-  private static final String AWAY = "The records cannot be reached just now";
+  private static final String UNAVAILABLE_TITLE = "The records cannot be reached just now";
 
   public ProblemPage {
     paragraphs = List.copyOf(paragraphs);
@@ -41,15 +41,15 @@ public record ProblemPage(
   }
 
   /** Renders the page as an HTTP response. */
-  Response answer(Templates templates) {
+  Response toResponse(TemplateRenderer templates) {
     return Response.status(status)
         .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
-        .entity(page(templates))
+        .entity(render(templates))
         .build();
   }
 
   /** Renders the page as HTML. */
-  String page(Templates templates) {
+  String render(TemplateRenderer templates) {
     return templates.render(
         "shared/problem.vm", Map.of("page", Page.plain(title), "view", this, "csrf", Page.NO_FORM));
   }
@@ -62,7 +62,7 @@ public record ProblemPage(
     return RequestId.current().orElse("");
   }
 
-  static ProblemPage ours() {
+  static ProblemPage internalError() {
     return new ProblemPage(
         500,
         "Sorry, there is a problem with the service",
@@ -73,10 +73,10 @@ public record ProblemPage(
   }
 
   /** The 503 page shown when the database is unavailable. */
-  static ProblemPage away() {
+  static ProblemPage databaseUnavailable() {
     return new ProblemPage(
         503,
-        AWAY,
+        UNAVAILABLE_TITLE,
         List.of("Wait a minute, then open the page again. Nothing that was saved is lost."));
   }
 
@@ -84,10 +84,10 @@ public record ProblemPage(
    * The 503 page for a form submission. The page holds the fields for resubmission; a form with
    * files relies on a browser reload instead.
    */
-  static ProblemPage away(Resend again) {
+  static ProblemPage databaseUnavailable(Resend again) {
     return new ProblemPage(
         503,
-        AWAY,
+        UNAVAILABLE_TITLE,
         again.fields().isEmpty()
             ? List.of(
                 "Your browser still has what you sent, with its files. Wait a minute, then reload this page and agree to send it again.",
@@ -168,21 +168,23 @@ public record ProblemPage(
    *
    * @param address the form's action URL
    */
-  public record Resend(String address, List<Sent> fields) {
+  public record Resend(String address, List<SubmittedField> fields) {
     static final Resend NOTHING = new Resend("", List.of());
 
     /** A submitted field name and value. */
-    public record Sent(String name, String value) {}
+    public record SubmittedField(String name, String value) {}
 
     /** Captures the request's form, or returns {@code NOTHING} if it has none. */
     static Resend of(HttpServletRequest request) {
       String query = Optional.ofNullable(request.getQueryString()).map(q -> "?" + q).orElse("");
-      List<Sent> fields =
-          SentForm.whole(request)
+      List<SubmittedField> fields =
+          FormBodyFilter.postedForm(request)
               .map(
                   form ->
                       form.all().entrySet().stream()
-                          .flatMap(e -> e.getValue().stream().map(v -> new Sent(e.getKey(), v)))
+                          .flatMap(
+                              e ->
+                                  e.getValue().stream().map(v -> new SubmittedField(e.getKey(), v)))
                           .toList())
               .orElse(List.of());
       return fields.isEmpty() ? NOTHING : new Resend(request.getRequestURI() + query, fields);

@@ -36,13 +36,13 @@ public record ReasonView(
 
   /** Returns the reason's own remedy or, if it has none, says who may override the rule. */
   private static String remedy(Reason reason) {
-    String said = reason.remedy().orElse("");
+    String ownRemedy = reason.remedy().orElse("");
     return reason
         .rule()
-        .filter(rule -> rule.level() == Enforcement.REFUSE_UNLESS_REASON && said.isEmpty())
+        .filter(rule -> rule.level() == Enforcement.REFUSE_UNLESS_REASON && ownRemedy.isEmpty())
         .flatMap(Rule::setAside)
         .map(who -> "Only the " + who.words() + " may go past this rule, with a reason.")
-        .orElse(said);
+        .orElse(ownRemedy);
   }
 
   /** Creates a view of a rule's text and citation. */
@@ -59,12 +59,12 @@ public record ReasonView(
    * Returns whether any acting user may override the rule with a justification. Some rules reserve
    * that to particular roles.
    */
-  public static boolean yieldsToAnybody(Reason reason) {
-    return yields(reason) && reason.rule().flatMap(Rule::setAside).isEmpty();
+  public static boolean isOverridableByAnyUser(Reason reason) {
+    return isOverridable(reason) && reason.rule().flatMap(Rule::setAside).isEmpty();
   }
 
   /** Returns whether the rule can be overridden with a written justification. */
-  public static boolean yields(Reason reason) {
+  public static boolean isOverridable(Reason reason) {
     return reason.rule().map(r -> r.level() == Enforcement.REFUSE_UNLESS_REASON).orElse(false);
   }
 }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.signin.KeptForm;
-import org.candour.web.html.Escaping;
+import org.candour.signin.SavedForm;
+import org.candour.web.html.HtmlEscapingHandler;
 
 /**
  * A page with saved input restored into its form.
@@ -31,38 +31,39 @@ record RefilledForm(String page, boolean placed, List<String> left) {
           Pattern.DOTALL);
   private static final Pattern OPTION = Pattern.compile("<option\\b([^>]*)>");
   private static final Pattern ATTRIBUTE = Pattern.compile("([a-z-]+)(?:=\"([^\"]*)\")?");
-  private static final Set<String> NOT_SEEN = Set.of("hidden", "submit", "button", "file");
+  private static final Set<String> SKIPPED_INPUT_TYPES =
+      Set.of("hidden", "submit", "button", "file");
 
   /**
    * Hidden fields restored as submitted: the fingerprints of the values that the saved input was
    * based on, which may have changed since.
    */
-  private static final Set<String> AS_SENT = Set.of("shown");
+  private static final Set<String> RESTORED_HIDDEN_FIELDS = Set.of("shown");
 
   private static final Set<String> TICKED = Set.of("radio", "checkbox");
 
-  static RefilledForm of(String page, KeptForm kept) {
+  static RefilledForm of(String page, SavedForm kept) {
     return new Filler(kept).fill(page);
   }
 
   /** Returns whether the page has a form that posts to this URL. */
-  static boolean isOn(String page, String address) {
-    return FORM.matcher(page).results().anyMatch(m -> isSentTo(address, attributes(m.group(1))));
+  static boolean containsForm(String page, String address) {
+    return FORM.matcher(page).results().anyMatch(m -> postsTo(address, attributes(m.group(1))));
   }
 
-  private static boolean isSentTo(String address, Map<String, String> form) {
+  private static boolean postsTo(String address, Map<String, String> form) {
     return "post".equals(form.get("method"))
         && form.getOrDefault("action", address).equals(address);
   }
 
   /** Fills one page and tracks which fields it has restored. */
   private static final class Filler {
-    private final KeptForm kept;
+    private final SavedForm kept;
     private final Set<String> names = new HashSet<>();
     private final Map<String, Integer> times = new HashMap<>();
     private boolean placed;
 
-    Filler(KeptForm kept) {
+    Filler(SavedForm kept) {
       this.kept = kept;
     }
 
@@ -70,11 +71,11 @@ record RefilledForm(String page, boolean placed, List<String> left) {
       String filled = FORM.matcher(page).replaceAll(m -> Matcher.quoteReplacement(form(m)));
       Map<String, List<String>> rest = new LinkedHashMap<>(kept.fields());
       rest.keySet().removeAll(names);
-      return new RefilledForm(filled, placed, Refilling.texts(rest));
+      return new RefilledForm(filled, placed, FormInputRestorer.freeTexts(rest));
     }
 
     private String form(MatchResult form) {
-      if (!isSentTo(kept.address(), attributes(form.group(1)))) {
+      if (!postsTo(kept.address(), attributes(form.group(1)))) {
         return form.group();
       }
       placed = true;
@@ -96,18 +97,21 @@ record RefilledForm(String page, boolean placed, List<String> left) {
           : select(field.group(), field.group(4), field.group(5));
     }
 
-    private String input(String tag, Map<String, String> has) {
-      String name = has.getOrDefault("name", "");
-      String type = has.getOrDefault("type", "text");
-      if ((NOT_SEEN.contains(type) && !AS_SENT.contains(name))
+    private String input(String tag, Map<String, String> attributes) {
+      String name = attributes.getOrDefault("name", "");
+      String type = attributes.getOrDefault("type", "text");
+      if ((SKIPPED_INPUT_TYPES.contains(type) && !RESTORED_HIDDEN_FIELDS.contains(name))
           || (!kept.fields().containsKey(name) && !"checkbox".equals(type))) {
         return tag;
       }
       names.add(name);
       return "<input"
           + (TICKED.contains(type)
-              ? ticked(has, "checked", sent(name).contains(has.getOrDefault("value", "on")))
-              : with(has, "value", next(name)))
+              ? ticked(
+                  attributes,
+                  "checked",
+                  savedValues(name).contains(attributes.getOrDefault("value", "on")))
+              : with(attributes, "value", next(name)))
           + ">";
     }
 
@@ -117,7 +121,11 @@ record RefilledForm(String page, boolean placed, List<String> left) {
         return whole;
       }
       names.add(name);
-      return "<textarea" + attributes + ">\n" + Escaping.escaped(next(name)) + "</textarea>";
+      return "<textarea"
+          + attributes
+          + ">\n"
+          + HtmlEscapingHandler.escape(next(name))
+          + "</textarea>";
     }
 
     private String select(String whole, String attributes, String options) {
@@ -132,21 +140,21 @@ record RefilledForm(String page, boolean placed, List<String> left) {
               .replaceAll(
                   m -> {
                     Map<String, String> has = attributes(m.group(1));
-                    boolean picked = sent(name).contains(has.getOrDefault("value", ""));
+                    boolean picked = savedValues(name).contains(has.getOrDefault("value", ""));
                     return Matcher.quoteReplacement(
                         "<option" + ticked(has, "selected", picked) + ">");
                   });
       return "<select" + attributes + ">" + chosen + "</select>";
     }
 
-    private List<String> sent(String name) {
+    private List<String> savedValues(String name) {
       return kept.fields().getOrDefault(name, List.of());
     }
 
     /** Returns the next saved value for the name, so that repeated fields are filled in order. */
     private String next(String name) {
       int time = times.merge(name, 1, Integer::sum) - 1;
-      return time < sent(name).size() ? sent(name).get(time) : "";
+      return time < savedValues(name).size() ? savedValues(name).get(time) : "";
     }
   }
 
@@ -162,19 +170,23 @@ record RefilledForm(String page, boolean placed, List<String> left) {
 
   private static String ticked(Map<String, String> has, String attribute, boolean on) {
     has.remove(attribute);
-    return on ? with(has, attribute, "") : written(has);
+    return on ? with(has, attribute, "") : formatAttributes(has);
   }
 
   private static String with(Map<String, String> has, String attribute, String value) {
     has.put(attribute, value);
-    return written(has);
+    return formatAttributes(has);
   }
 
-  private static String written(Map<String, String> has) {
+  private static String formatAttributes(Map<String, String> has) {
     StringBuilder out = new StringBuilder();
     has.forEach(
         (name, value) ->
-            out.append(' ').append(name).append("=\"").append(Escaping.escaped(value)).append('"'));
+            out.append(' ')
+                .append(name)
+                .append("=\"")
+                .append(HtmlEscapingHandler.escape(value))
+                .append('"'));
     return out.toString();
   }
 

@@ -21,12 +21,13 @@ import java.util.regex.Pattern;
  * @param from1904 whether the workbook uses the 1904 date system of older Macs
  */
 record CellFormats(Map<String, String> codes, List<String> styles, boolean from1904) {
-  private static final Pattern ASIDE = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|\\\\.|_.|\\*.");
-  private static final Pattern NOUGHTS = Pattern.compile("0+");
-  private static final int MOST_DAYS = 2_958_465; // 31 December 9999
+  private static final Pattern NON_FORMAT_TOKENS =
+      Pattern.compile("\"[^\"]*\"|\\[[^]]*]|\\\\.|_.|\\*.");
+  private static final Pattern ZEROS = Pattern.compile("0+");
+  private static final int MAX_SERIAL_DAY = 2_958_465; // 31 December 9999
 
   /** Built-in date and time formats by format ID. */
-  private static final Map<String, String> KNOWN =
+  private static final Map<String, String> BUILT_IN_FORMATS =
       Map.ofEntries(
           Map.entry("14", "dd/mm/yyyy"),
           Map.entry("15", "d-mmm-yy"),
@@ -49,20 +50,22 @@ record CellFormats(Map<String, String> codes, List<String> styles, boolean from1
    * Formats a numeric cell: a date as 2026-01-14, a month as 2026-01, a time as 14:35, a date and
    * time as 2026-01-14 14:35.
    */
-  String words(String number, String style) {
+  String toText(String number, String style) {
     BigDecimal value = new BigDecimal(number);
     String format = format(style);
     boolean day = format.contains("d");
     boolean dated = day || format.contains("y") || format.contains("mmm");
-    if ((dated || format.contains("h")) && value.signum() >= 0 && value.intValue() <= MOST_DAYS) {
-      LocalDateTime at = at(value);
+    if ((dated || format.contains("h"))
+        && value.signum() >= 0
+        && value.intValue() <= MAX_SERIAL_DAY) {
+      LocalDateTime at = toDateTime(value);
       if (!dated || value.compareTo(BigDecimal.ONE) < 0) {
         return at.toLocalTime().toString();
       }
-      return day || format.contains("h") ? whole(at) : month(at.toLocalDate(), format);
+      return day || format.contains("h") ? formatDateTime(at) : month(at.toLocalDate(), format);
     }
     String figures = value.round(new MathContext(15)).stripTrailingZeros().toPlainString();
-    return NOUGHTS.matcher(format).matches()
+    return ZEROS.matcher(format).matches()
         ? "0".repeat(Math.max(0, format.length() - figures.length())) + figures
         : figures;
   }
@@ -75,13 +78,13 @@ record CellFormats(Map<String, String> codes, List<String> styles, boolean from1
     return day.toString().substring(0, format.contains("m") ? 7 : 4);
   }
 
-  private static String whole(LocalDateTime at) {
+  private static String formatDateTime(LocalDateTime at) {
     return at.toLocalTime().equals(LocalTime.MIDNIGHT)
         ? at.toLocalDate().toString()
         : at.toLocalDate() + " " + at.toLocalTime();
   }
 
-  private LocalDateTime at(BigDecimal days) {
+  private LocalDateTime toDateTime(BigDecimal days) {
     LocalDate first = from1904 ? LocalDate.of(1904, 1, 1) : LocalDate.of(1899, 12, 30);
     return first
         .atStartOfDay()
@@ -96,13 +99,13 @@ record CellFormats(Map<String, String> codes, List<String> styles, boolean from1
   private String format(String style) {
     String number =
         Optional.of(style)
-            .filter(its -> !its.isEmpty())
+            .filter(text -> !text.isEmpty())
             .map(Integer::parseInt)
-            .filter(its -> its < styles.size())
+            .filter(index -> index < styles.size())
             .map(styles::get)
             .orElse("");
-    String code = codes.getOrDefault(number, KNOWN.getOrDefault(number, ""));
-    String plain = ASIDE.matcher(code.toLowerCase(Locale.ROOT)).replaceAll("");
+    String code = codes.getOrDefault(number, BUILT_IN_FORMATS.getOrDefault(number, ""));
+    String plain = NON_FORMAT_TOKENS.matcher(code.toLowerCase(Locale.ROOT)).replaceAll("");
     return plain.split(";", 2)[0].equals("general") ? "" : plain.split(";", 2)[0];
   }
 }

@@ -15,49 +15,51 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
-import org.candour.edge.Broker;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
-import org.candour.edge.SignIns;
+import org.candour.edge.DemoSignIns;
+import org.candour.edge.OidcLogin;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 import org.candour.tenancy.PersonId;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.WithoutSignIn;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.PublicPage;
+import org.candour.web.shared.Urls;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the sign-in page and, in demo mode, signs in as a demo user. */
 @Path("")
 @Controller
 @RequestScoped
-@WithoutSignIn
+@PublicPage
 public class SignInController {
-  @Inject Instance<SignIns> invented;
-  @Inject Broker broker;
-  @Inject Sessioning sessions;
-  @Inject Pages pages;
+  @Inject Instance<DemoSignIns> invented;
+  @Inject OidcLogin broker;
+  @Inject BrowserSessionService sessions;
+  @Inject PageResponses pages;
 
   @GET
   @Path("sign-in")
   public Response form(@QueryParam("to") @Nullable String to) {
-    List<SignIns.Person> people = demonstration().map(SignIns::people).orElse(List.of());
+    List<DemoSignIns.Person> people = demonstration().map(DemoSignIns::people).orElse(List.of());
     return pages.show(
         "signin/sign-in.vm",
         Page.plain("Sign in"),
-        SignInPage.of(people, safe(to), broker.present()));
+        SignInPage.of(people, safeRedirectTarget(to), broker.isConfigured()));
   }
 
   @POST
   @Path("sign-in")
-  @Paced(Pace.SIGN_IN)
+  @RateLimited(RateLimit.SIGN_IN)
   public Response signIn(
       @FormParam("person") @Nullable String person,
       @FormParam("to") @Nullable String to,
       @Context HttpServletRequest request) {
-    if (person == null || !demonstration().map(d -> d.invented(person)).orElse(false)) {
+    if (person == null || !demonstration().map(d -> d.isDemoUser(person)).orElse(false)) {
       throw new NotFoundException();
     }
-    return sessions.begin(request, new PersonId(person), Optional.empty(), safe(to)).build();
+    return sessions
+        .begin(request, new PersonId(person), Optional.empty(), safeRedirectTarget(to))
+        .build();
   }
 
   @GET
@@ -66,13 +68,13 @@ public class SignInController {
     return pages.show("signin/accessibility.vm", Page.plain("Accessibility statement"), "");
   }
 
-  private Optional<SignIns> demonstration() {
+  private Optional<DemoSignIns> demonstration() {
     return invented.isResolvable()
-        ? Optional.of(invented.get()).filter(SignIns::demonstration)
+        ? Optional.of(invented.get()).filter(DemoSignIns::demonstration)
         : Optional.empty();
   }
 
-  static String safe(@Nullable String to) {
-    return to != null && Addresses.own(to) ? to : "/";
+  static String safeRedirectTarget(@Nullable String to) {
+    return to != null && Urls.isLocalPath(to) ? to : "/";
   }
 }

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.candour.edge.SignIns.Person;
+import org.candour.edge.DemoSignIns.Person;
 
 /**
  * View model for the sign-in page: the demo users by partnership and the URL to return to.
@@ -23,7 +23,10 @@ public record SignInPage(List<Group> groups, String to, boolean broker) {
                     Person::partnershipId, LinkedHashMap::new, Collectors.toList()));
     return new SignInPage(
         byPartnership.values().stream()
-            .map(p -> new Group(p.get(0).partnershipId(), p.get(0).partnershipName(), p))
+            .map(
+                persons ->
+                    new Group(
+                        persons.get(0).partnershipId(), persons.get(0).partnershipName(), persons))
             .toList(),
         to,
         broker);

@@ -15,24 +15,24 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.casework.Casework;
-import org.candour.casework.command.Who;
-import org.candour.casework.files.Attachments;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.files.AttachmentService;
 import org.candour.edge.BundleResponse;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.Addresses;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.web.form.FormData;
 import org.candour.web.shared.CsrfCookie;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 
 /** Downloads a subject access bundle. It returns a file, so it is not an MVC controller. */
 @Path("p/{partnership}/subject-access/bundle")
 @RequestScoped
 public class BundleDownload {
   @Inject Casework casework;
-  @Inject Attachments attachments;
-  @Inject PageCallers callers;
+  @Inject AttachmentService attachments;
+  @Inject PageCallerResolver callers;
 
   @PathParam("partnership")
   String partnership = "";
@@ -40,27 +40,27 @@ public class BundleDownload {
   /** Where a user lands who signed in again after sending the form: back at the start. */
   @GET
   public Response start(@Context SecurityContext security) {
-    if (!casework.subjectAccess().isAllowed(callers.enter(partnership, security).who())) {
+    if (!casework.subjectAccess().isAllowed(callers.requireCaller(partnership, security).who())) {
       throw new NotFoundException();
     }
-    return Pages.goTo(Addresses.of("p", partnership, "subject-access"));
+    return PageResponses.redirectTo(Urls.of("p", partnership, "subject-access"));
   }
 
   /** The full bundle or the redacted copy, by the button that was pressed. */
   @POST
-  @Paced(Pace.EXPORT)
+  @RateLimited(RateLimit.EXPORT)
   public Response download(
       MultivaluedMap<String, String> fields,
       @Context HttpServletRequest request,
       @Context SecurityContext security) {
-    if (!CsrfCookie.ofThisService().ours(request, fields.getFirst("csrf"))) {
+    if (!CsrfCookie.ofThisService().isValid(request, fields.getFirst("csrf"))) {
       throw new jakarta.mvc.security.CsrfValidationException("invalid form token");
     }
-    Who who = callers.enter(partnership, security).who();
+    TenantUser who = callers.requireCaller(partnership, security).who();
     if (!casework.subjectAccess().isAllowed(who)) {
       throw new NotFoundException();
     }
-    SubjectAccessForm form = new SubjectAccessForm(new Submitted(fields));
+    SubjectAccessForm form = new SubjectAccessForm(new FormData(fields));
     boolean full = form.fields().is("copy", "full");
     if (!form.searchErrors().isEmpty()
         || !form.selectionErrors().isEmpty()

@@ -5,12 +5,12 @@ import java.util.Set;
 import org.candour.casework.subjectaccess.BundlePreview;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 
 /** The files to leave out and the names to redact. */
 public record ChoicesPage(
     String action,
-    List<Submitted.Carried> carried,
+    List<FormData.HiddenField> carried,
     List<Checkbox> files,
     List<String> omissions,
     List<Checkbox> names,
@@ -23,7 +23,7 @@ public record ChoicesPage(
 
   static ChoicesPage of(
       String action, SubjectAccessForm form, BundlePreview preview, List<FieldError> errors) {
-    Submitted fields = form.fields();
+    FormData fields = form.fields();
     boolean reviewed = fields.is(SubjectAccessForm.REVIEWED, "yes");
     List<String> ticked = reviewed ? fields.all(SubjectAccessForm.REDACT) : preview.names();
     return new ChoicesPage(
@@ -42,7 +42,7 @@ public record ChoicesPage(
         ErrorSummary.of(errors));
   }
 
-  private static Checkbox checkbox(BundlePreview.FileLine file, Submitted fields) {
+  private static Checkbox checkbox(BundlePreview.FileLine file, FormData fields) {
     String warning =
         file.available() ? "" : ". It has not passed the virus check and cannot be included";
     return new Checkbox(

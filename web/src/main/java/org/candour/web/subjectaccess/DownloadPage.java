@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.candour.casework.subjectaccess.BundlePreview;
 import org.candour.casework.subjectaccess.Selection;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 
 /**
  * A summary of the bundle, with its two downloads.
@@ -13,7 +13,7 @@ import org.candour.web.form.Submitted;
  */
 public record DownloadPage(
     String action,
-    List<Submitted.Carried> carried,
+    List<FormData.HiddenField> carried,
     int records,
     List<String> attachments,
     List<String> redacted) {

@@ -9,14 +9,14 @@ import org.candour.casework.subjectaccess.RecordId;
 import org.candour.casework.subjectaccess.SubjectAccessResults;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
-import org.candour.web.shared.Addresses;
+import org.candour.web.form.FormData;
 import org.candour.web.shared.FormPager;
+import org.candour.web.shared.Urls;
 
 /** One page of results, each with a choice of how much to include. */
 public record ResultsPage(
     String action,
-    List<Submitted.Carried> carried,
+    List<FormData.HiddenField> carried,
     List<Row> rows,
     FormPager pager,
     List<String> notSearched,
@@ -75,9 +75,9 @@ public record ResultsPage(
 
   private static String path(RecordId id) {
     return switch (id.kind()) {
-      case CASE -> Addresses.of("cases", id.key());
-      case MEETING -> Addresses.of("meetings", id.body(), id.meeting());
-      case PERSON -> "/people/person?who=" + Addresses.encoded(id.key());
+      case CASE -> Urls.of("cases", id.key());
+      case MEETING -> Urls.of("meetings", id.body(), id.meeting());
+      case PERSON -> "/people/person?who=" + Urls.encode(id.key());
     };
   }
 }

@@ -17,16 +17,16 @@ import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
 import org.candour.casework.subjectaccess.BundlePreview;
 import org.candour.casework.subjectaccess.SubjectAccessResults;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.Addresses;
+import org.candour.web.form.FormData;
+import org.candour.web.look.HasPreview;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 
 /** The four steps of a subject access request: search, select, choose names, download. */
 @Path("p/{partnership}/subject-access")
@@ -34,8 +34,8 @@ import org.candour.web.shared.Pages;
 @RequestScoped
 public class SubjectAccessController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -43,16 +43,16 @@ public class SubjectAccessController {
   /** The empty search form. */
   @GET
   public Response start(@Context SecurityContext security) {
-    return search(businessUnit(security), new SubjectAccessForm(Submitted.nothing()), List.of());
+    return search(businessUnit(security), new SubjectAccessForm(FormData.empty()), List.of());
   }
 
   /** The step that was asked for, or the first earlier one that has an error. */
   @POST
-  @LooksFirst
-  @Paced(Pace.COMPARISON)
+  @HasPreview
+  @RateLimited(RateLimit.COMPARISON)
   public Response step(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
     Caller caller = businessUnit(security);
-    SubjectAccessForm form = new SubjectAccessForm(new Submitted(fields));
+    SubjectAccessForm form = new SubjectAccessForm(new FormData(fields));
     String step = form.fields().text(SubjectAccessForm.STEP);
     if (step.equals("search") || !form.searchErrors().isEmpty()) {
       return search(caller, form, form.searchErrors());
@@ -95,7 +95,7 @@ public class SubjectAccessController {
             .subjectAccess()
             .search(caller.who(), form.query(), form.page())
             .orElseThrow(NotFoundException::new);
-    ResultsPage page = ResultsPage.of(Addresses.of("p", partnership), form, results, errors);
+    ResultsPage page = ResultsPage.of(Urls.of("p", partnership), form, results, errors);
     return show(caller, "results", "Select what to include", errors, page);
   }
 
@@ -109,7 +109,7 @@ public class SubjectAccessController {
   }
 
   private Caller businessUnit(SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     if (!casework.subjectAccess().isAllowed(caller.who())) {
       throw new NotFoundException();
     }
@@ -117,6 +117,6 @@ public class SubjectAccessController {
   }
 
   private String url() {
-    return Addresses.of("p", partnership, "subject-access");
+    return Urls.of("p", partnership, "subject-access");
   }
 }

@@ -11,16 +11,16 @@ import org.candour.casework.subjectaccess.PersonQuery;
 import org.candour.casework.subjectaccess.RecordId;
 import org.candour.casework.subjectaccess.Redactor;
 import org.candour.casework.subjectaccess.Selection;
-import org.candour.time.When;
-import org.candour.web.form.Dated;
+import org.candour.time.EventTime;
+import org.candour.web.form.DateInput;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 
 /**
  * The state of a subject access request. Each page posts all of it to the next, so no name is put
  * in a URL.
  */
-record SubjectAccessForm(Submitted fields) {
+record SubjectAccessForm(FormData fields) {
   static final String NAMES = "names";
   static final String BORN = "born";
 
@@ -43,7 +43,7 @@ record SubjectAccessForm(Submitted fields) {
     List<FieldError> errors = new ArrayList<>();
     PersonQuery.problemWith(lines(NAMES))
         .ifPresent(problem -> errors.add(FieldError.input(NAMES, problem)));
-    Dated.read(BORN, fields)
+    DateInput.read(BORN, fields)
         .wrong()
         .ifPresent(problem -> errors.add(FieldError.input(BORN, "Date of birth " + problem)));
     return errors;
@@ -68,7 +68,7 @@ record SubjectAccessForm(Submitted fields) {
   }
 
   PersonQuery query() {
-    return new PersonQuery(lines(NAMES), Dated.read(BORN, fields).when().map(When::day));
+    return new PersonQuery(lines(NAMES), DateInput.read(BORN, fields).when().map(EventTime::day));
   }
 
   int page() {
@@ -103,7 +103,7 @@ record SubjectAccessForm(Submitted fields) {
   }
 
   /** The hidden fields for a page that has its own controls for these. */
-  List<Submitted.Carried> carriedExcept(Set<String> shown) {
+  List<FormData.HiddenField> carriedExcept(Set<String> shown) {
     return fields.carried().stream()
         .filter(
             field -> !Set.of(STEP, PAGE).contains(field.name()) && !shown.contains(field.name()))

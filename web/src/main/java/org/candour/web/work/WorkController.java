@@ -16,22 +16,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.casework.Casework;
-import org.candour.casework.callbacks.CallbackDesk;
-import org.candour.casework.opening.LeftToThem;
+import org.candour.casework.callbacks.WebhookService;
+import org.candour.casework.opening.SetupTaskState;
 import org.candour.casework.policy.DraftView;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.config.plain.PlainPolicy;
-import org.candour.time.Civil;
-import org.candour.web.policy.Answered;
+import org.candour.time.LondonTime;
+import org.candour.web.policy.ApprovalResponseFormatter;
 import org.candour.web.policy.tasks.OpenQuestions;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Now;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 
 /** Serves the work list: what is due, soonest first. Shows the user's own tasks by default. */
 @Path("p/{partnership}/work")
@@ -39,10 +39,10 @@ import org.candour.web.shared.Pages;
 @RequestScoped
 public class WorkController {
   @Inject Casework casework;
-  @Inject CallbackDesk callbacks;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
-  @Inject Now now;
+  @Inject WebhookService callbacks;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
 
   @GET
   public Response list(
@@ -51,28 +51,29 @@ public class WorkController {
       @QueryParam("due") @DefaultValue("all") String due,
       @QueryParam("page") @DefaultValue("1") int page,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Lists.Wanted wanted = new Lists.Wanted(!whose.equals("all"), Lists.Wanted.Due.of(due));
+    Caller caller = callers.requireCaller(partnership, security);
+    ListRows.WorkFilter wanted =
+        new ListRows.WorkFilter(!whose.equals("all"), ListRows.WorkFilter.Due.of(due));
     Instant at = now.instant();
     return pages.show(
         "work/work.vm",
         Page.of(caller, MenuSection.WORK, "Work"),
         WorkPage.of(
                 casework.lists().work(caller.who(), wanted, Math.max(1, page)), caller, wanted, at)
-            .leaving(left(caller)));
+            .withAttentionLinks(attentionLinks(caller)));
   }
 
   /** Returns links to items that need the user's attention besides deadlines. */
-  private List<Link> left(Caller caller) {
+  private List<Link> attentionLinks(Caller caller) {
     return Stream.of(
             accounts(caller),
             minutes(caller),
-            returned(caller),
-            kept(caller),
-            words(caller),
-            policy(caller),
-            mail(caller),
-            callbacks(caller))
+            returnedDrafts(caller),
+            versionsWithWithdrawnChanges(caller),
+            returnApprovals(caller),
+            setupTasks(caller),
+            failedMail(caller),
+            failedWebhooks(caller))
         .flatMap(List::stream)
         .toList();
   }
@@ -88,49 +89,59 @@ public class WorkController {
                     + waiting
                     + (waiting == 1 ? " account" : " accounts")
                     + " waiting to join the partnership",
-                Addresses.of("p", caller.who().partnership().value(), "people") + "#accounts"));
+                Urls.of("p", caller.who().partnership().value(), "people") + "#accounts"));
   }
 
   /** Links to minutes awaiting confirmation or returned for changes. */
   private List<Link> minutes(Caller caller) {
     return casework.minutes().waiting(caller.who()).stream()
         .map(
-            its ->
+            waiting ->
                 Link.to(
-                    (its.back()
+                    (waiting.back()
                             ? "These minutes came back to be changed: "
                             : "These minutes wait for you to confirm them: ")
-                        + its.bodyName()
+                        + waiting.bodyName()
                         + ", "
-                        + its.startsAt().words(),
-                    Addresses.of("p", caller.who().partnership().value(), "meetings")
-                        + Addresses.of(its.body(), its.meeting(), "minutes")))
+                        + waiting.startsAt().words(),
+                    Urls.of("p", caller.who().partnership().value(), "meetings")
+                        + Urls.of(waiting.body(), waiting.meeting(), "minutes")))
         .toList();
   }
 
   /** Links to agency returns in manager approval, shown to both the author and the manager. */
-  private List<Link> words(Caller caller) {
-    return casework.returns().words(caller.who()).stream()
+  private List<Link> returnApprovals(Caller caller) {
+    return casework.returns().pendingApprovals(caller.who()).stream()
         .map(
-            one ->
+            pendingReturnApproval ->
                 Link.to(
-                    one.says(),
-                    Addresses.of("p", caller.who().partnership().value(), "cases")
-                        + Addresses.of(one.at().reference(), "reviews", one.at().review())
-                        + Addresses.of("steps", one.at().step(), "return", one.at().agency())))
+                    pendingReturnApproval.says(),
+                    Urls.of("p", caller.who().partnership().value(), "cases")
+                        + Urls.of(
+                            pendingReturnApproval.at().reference(),
+                            "reviews",
+                            pendingReturnApproval.at().review())
+                        + Urls.of(
+                            "steps",
+                            pendingReturnApproval.at().step(),
+                            "return",
+                            pendingReturnApproval.at().agency())))
         .toList();
   }
 
   /** Links to a returned policy draft, shown to its authors until it is resubmitted. */
-  private List<Link> returned(Caller caller) {
+  private List<Link> returnedDrafts(Caller caller) {
     return (caller.runs() ? casework.drafts().open(caller.who()) : Optional.<DraftView>empty())
         .filter(draft -> draft.isBy(caller.who().person())).stream()
-            .flatMap(draft -> Answered.all(draft.returned(), draft.names()).stream().limit(1))
+            .flatMap(
+                draft ->
+                    ApprovalResponseFormatter.all(draft.returned(), draft.names()).stream()
+                        .limit(1))
             .map(
                 says ->
                     Link.to(
                         "Your change of the policy came back. " + says,
-                        Addresses.of("p", caller.who().partnership().value(), "policy", "draft")))
+                        Urls.of("p", caller.who().partnership().value(), "policy", "draft")))
             .toList();
   }
 
@@ -138,34 +149,34 @@ public class WorkController {
    * Links to policy versions, not yet in force, that still contain the changes of a withdrawn
    * version.
    */
-  private List<Link> kept(Caller caller) {
+  private List<Link> versionsWithWithdrawnChanges(Caller caller) {
     return casework.versions().toLookAt(caller.who()).stream()
         .map(
-            one ->
+            inheritedChanges ->
                 Link.to(
                     "Version "
-                        + one.of()
+                        + inheritedChanges.of()
                         + " of the policy was withdrawn. Version "
-                        + one.version()
+                        + inheritedChanges.version()
                         + " has its changes too, from "
-                        + Civil.words(one.from()),
-                    Addresses.of("p", caller.who().partnership().value(), "policy", "proposals")
+                        + LondonTime.format(inheritedChanges.from()),
+                    Urls.of("p", caller.who().partnership().value(), "policy", "proposals")
                         + "/"
-                        + one.version()))
+                        + inheritedChanges.version()))
         .toList();
   }
 
-  private List<Link> mail(Caller caller) {
+  private List<Link> failedMail(Caller caller) {
     int failed = caller.runs() ? casework.mail().failed(caller.who()) : 0;
     return failed == 0
         ? List.of()
         : List.of(
             Link.to(
                 failed + (failed == 1 ? " mail" : " mails") + " did not go out",
-                Addresses.of("p", caller.who().partnership().value(), "mail") + "#not-sent"));
+                Urls.of("p", caller.who().partnership().value(), "mail") + "#not-sent"));
   }
 
-  private List<Link> callbacks(Caller caller) {
+  private List<Link> failedWebhooks(Caller caller) {
     int failed = caller.runs() ? callbacks.failed(caller.who()) : 0;
     return failed == 0
         ? List.of()
@@ -174,21 +185,24 @@ public class WorkController {
                 failed
                     + (failed == 1 ? " change" : " changes")
                     + " did not get through to another program",
-                Addresses.of("p", caller.who().partnership().value(), "callbacks") + "#not-told"));
+                Urls.of("p", caller.who().partnership().value(), "callbacks") + "#not-told"));
   }
 
   /** Links to the remaining setup tasks of a partnership that started from a template. */
-  private List<Link> policy(Caller caller) {
+  private List<Link> setupTasks(Caller caller) {
     int open =
-        (caller.runs() ? casework.left().of(caller.who()) : Optional.<LeftToThem>empty())
-            .filter(LeftToThem::begun)
-            .map(its -> OpenQuestions.of(PlainPolicy.of(caller.framework()), its.asItIs()).count())
+        (caller.runs() ? casework.setupTasks().of(caller.who()) : Optional.<SetupTaskState>empty())
+            .filter(SetupTaskState::begun)
+            .map(
+                setupTaskState ->
+                    OpenQuestions.of(PlainPolicy.of(caller.framework()), setupTaskState.asItIs())
+                        .count())
             .orElse(0);
     return open == 0
         ? List.of()
         : List.of(
             Link.to(
                 "Your policy leaves " + open + (open == 1 ? " thing" : " things") + " to you",
-                Addresses.of("p", caller.who().partnership().value(), "policy", "tasks")));
+                Urls.of("p", caller.who().partnership().value(), "policy", "tasks")));
   }
 }

@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.List;
 import org.candour.casework.actions.ActionView;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists;
-import org.candour.casework.request.Lists.Wanted.Due;
-import org.candour.time.Civil;
-import org.candour.web.shared.Addresses;
+import org.candour.casework.request.ListRows;
+import org.candour.casework.request.ListRows.WorkFilter.Due;
+import org.candour.time.LondonTime;
 import org.candour.web.shared.Badge;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.Pager;
+import org.candour.web.shared.Urls;
 
 /**
  * View model for the work list.
@@ -70,31 +70,31 @@ public record WorkPage(
   }
 
   /** Returns a copy with these links to other items needing attention. */
-  WorkPage leaving(List<Link> open) {
+  WorkPage withAttentionLinks(List<Link> open) {
     return new WorkPage(
         cards, whose, rows, pager, meetings, requests, toConfirm, toApprove, open, sheet);
   }
 
-  static WorkPage of(Lists.Work work, Caller caller, Lists.Wanted wanted, Instant now) {
-    String base = Addresses.of("p", caller.who().partnership().value());
+  static WorkPage of(ListRows.Work work, Caller caller, ListRows.WorkFilter wanted, Instant now) {
+    String base = Urls.of("p", caller.who().partnership().value());
     return new WorkPage(
         cards(work.counts(), wanted, base),
         List.of(
-            new Link("Mine", work(base, true, wanted.due()), wanted.mine()),
-            new Link("Everybody’s", work(base, false, wanted.due()), !wanted.mine())),
+            new Link("Mine", workUrl(base, true, wanted.due()), wanted.mine()),
+            new Link("Everybody’s", workUrl(base, false, wanted.due()), !wanted.mine())),
         work.due().rows().stream().map(r -> row(r, base, now)).toList(),
-        Pager.of(work.due(), work(base, wanted.mine(), wanted.due()) + "&page="),
+        Pager.of(work.due(), workUrl(base, wanted.mine(), wanted.due()) + "&page="),
         work.meetings().stream().map(m -> meeting(m, base)).toList(),
         work.requests().stream()
             .map(
                 r ->
                     new Request(
                         r.reference(),
-                        base + Addresses.of("cases", r.reference(), "access"),
+                        base + Urls.of("cases", r.reference(), "access"),
                         r.name(),
                         r.asked().words()))
             .toList(),
-        work.toConfirm().stream().map(one -> toConfirm(one, base)).toList(),
+        work.toConfirm().stream().map(toConfirm -> toConfirm(toConfirm, base)).toList(),
         work.toApprove()
             .map(
                 version ->
@@ -103,62 +103,66 @@ public record WorkPage(
                         base + "/policy/proposals/" + version))
             .orElse(Link.to("", "")),
         List.of(),
-        base + "/spreadsheets/deadlines" + asked(wanted.mine(), wanted.due()));
+        base + "/spreadsheets/deadlines" + queryString(wanted.mine(), wanted.due()));
   }
 
-  private static ToConfirm toConfirm(Lists.ToConfirm one, String base) {
+  private static ToConfirm toConfirm(ListRows.ToConfirm toConfirm, String base) {
     return new ToConfirm(
-        one.reference(),
+        toConfirm.reference(),
         base
-            + Addresses.of(
-                "cases", one.reference(), "history", Long.toString(one.place()), "meeting"),
-        Civil.words(one.recorded()),
-        one.waits());
+            + Urls.of(
+                "cases",
+                toConfirm.reference(),
+                "history",
+                Long.toString(toConfirm.place()),
+                "meeting"),
+        LondonTime.format(toConfirm.recorded()),
+        toConfirm.waits());
   }
 
   /** Returns the URL of a filtered work list. */
-  private static String work(String base, boolean mine, Due due) {
-    return base + "/work" + asked(mine, due);
+  private static String workUrl(String base, boolean onlyMine, Due due) {
+    return base + "/work" + queryString(onlyMine, due);
   }
 
-  private static String asked(boolean mine, Due due) {
-    return "?whose=" + (mine ? "mine" : "all") + "&due=" + due.code();
+  private static String queryString(boolean onlyMine, Due due) {
+    return "?whose=" + (onlyMine ? "mine" : "all") + "&due=" + due.code();
   }
 
-  private static String figure(long count) {
-    return count > Lists.COUNTED ? "1,000+" : Long.toString(count);
+  private static String formatCount(long count) {
+    return count > ListRows.COUNT_CAP ? "1,000+" : Long.toString(count);
   }
 
-  private static List<Card> cards(Lists.Counts counts, Lists.Wanted wanted, String base) {
+  private static List<Card> cards(ListRows.Counts counts, ListRows.WorkFilter wanted, String base) {
     return List.of(
         new Card(
-            figure(counts.overdue()),
+            formatCount(counts.overdue()),
             "overdue",
             counts.overdue() > 0 ? "over" : "rest",
-            work(base, wanted.mine(), Due.OVERDUE),
+            workUrl(base, wanted.mine(), Due.OVERDUE),
             wanted.due() == Due.OVERDUE),
         new Card(
-            figure(counts.dueThisWeek()),
+            formatCount(counts.dueThisWeek()),
             "due this week",
             "risk",
-            work(base, wanted.mine(), Due.WEEK),
+            workUrl(base, wanted.mine(), Due.WEEK),
             wanted.due() == Due.WEEK),
         new Card(
-            figure(counts.openCases()),
+            formatCount(counts.openCases()),
             counts.openCases() == 1 ? "open case" : "open cases",
             "track",
             base + "/cases",
             false));
   }
 
-  private static Row row(Lists.WorkRow row, String base, Instant now) {
+  private static Row row(ListRows.WorkRow row, String base, Instant now) {
     return new Row(
         row.stepName(),
         row.reference(),
         href(row, base),
         title(row),
         badge(row, now),
-        Civil.words(Badge.lastDay(row.dueBefore()))
+        LondonTime.format(Badge.lastDay(row.dueBefore()))
             + row.closed().map(why -> " (" + why + ")").orElse(""),
         row.owesName(),
         row.rule(),
@@ -167,20 +171,20 @@ public record WorkPage(
   }
 
   /** Returns the case title with its reference and the subject's initials. */
-  private static String title(Lists.WorkRow row) {
+  private static String title(ListRows.WorkRow row) {
     String title =
         row.reference().isEmpty() || row.title().contains(row.reference())
             ? row.title()
             : row.title() + ", " + row.reference();
     return title
         + row.task()
-            .map(Lists.Task::initials)
+            .map(ListRows.Task::initials)
             .filter(initials -> !initials.isEmpty())
             .map(initials -> " (" + initials + ")")
             .orElse("");
   }
 
-  private static Badge badge(Lists.WorkRow row, Instant now) {
+  private static Badge badge(ListRows.WorkRow row, Instant now) {
     return row.stands()
         .map(words -> new Badge(row.overdue() ? Badge.Look.OVER : Badge.Look.RISK, words))
         .orElseGet(() -> Badge.listed(row.dueBefore(), row.overdue(), now));
@@ -190,33 +194,34 @@ public record WorkPage(
    * Links to the task in its case or, for a recurring obligation outside any case, to the body or
    * duty.
    */
-  private static String href(Lists.WorkRow row, String base) {
+  private static String href(ListRows.WorkRow row, String base) {
     return base
         + row.outside()
             .map(
-                its ->
-                    its.duty()
-                        .map(duty -> Addresses.of("duties") + "#duty-" + duty)
-                        .orElseGet(() -> Addresses.of("bodies", its.body())))
-            .orElseGet(() -> Addresses.of("cases", row.reference()) + task(row));
+                outside ->
+                    outside
+                        .duty()
+                        .map(duty -> Urls.of("duties") + "#duty-" + duty)
+                        .orElseGet(() -> Urls.of("bodies", outside.body())))
+            .orElseGet(() -> Urls.of("cases", row.reference()) + task(row));
   }
 
-  private static String task(Lists.WorkRow row) {
+  private static String task(ListRows.WorkRow row) {
     return row.task()
         .map(
-            its ->
-                switch (its.kind()) {
-                  case STEP -> Addresses.of("task", its.review().orElse("case"), its.step());
-                  case ACTION -> Addresses.of("actions", ActionView.number(its.step()));
-                  case OWN -> Addresses.of("notes") + "#note-" + its.step();
+            task ->
+                switch (task.kind()) {
+                  case STEP -> Urls.of("task", task.review().orElse("case"), task.step());
+                  case ACTION -> Urls.of("actions", ActionView.number(task.step()));
+                  case OWN -> Urls.of("notes") + "#note-" + task.step();
                 })
         .orElse("");
   }
 
-  private static Meeting meeting(Lists.MeetingRow row, String base) {
+  private static Meeting meeting(ListRows.MeetingRow row, String base) {
     return new Meeting(
         row.bodyName(),
-        base + Addresses.of("meetings", row.body(), row.meeting()),
+        base + Urls.of("meetings", row.body(), row.meeting()),
         row.startsAt().words(row.closed()),
         row.items() == 1 ? "1 item" : row.items() + " items");
   }

@@ -11,16 +11,16 @@ import java.util.Optional;
 import org.candour.casework.access.AccessView;
 import org.candour.casework.command.Command;
 import org.candour.casework.request.Caller;
-import org.candour.engine.access.AccessGrounds;
-import org.candour.journal.Happening.AnswerAgreed;
+import org.candour.engine.access.AccessDecision;
+import org.candour.journal.JournalEvent.AnswerAgreed;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.time.AtInstant;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
@@ -28,33 +28,34 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The case access pages")
 class AccessPagesTest {
-  private static final Caller DESK = Scenes.all().findFirst().orElseThrow().caller();
+  private static final Caller DESK = CasePageFixture.all().findFirst().orElseThrow().caller();
 
-  private static Submitted said(String... pairs) {
+  private static FormData formData(String... pairs) {
     MultivaluedHashMap<String, String> form = new MultivaluedHashMap<>();
     for (int i = 0; i < pairs.length; i += 2) {
       form.add(pairs[i], pairs[i + 1]);
     }
-    return new Submitted(form);
+    return new FormData(form);
   }
 
-  private static AccessView.Answering answering(String person, String name, boolean contact) {
-    return new AccessView.Answering(
+  private static AccessView.Representative representative(
+      String person, String name, boolean contact) {
+    return new AccessView.Representative(
         person, name, "Officer", contact, false, Optional.empty(), Optional.empty());
   }
 
-  private static final AccessView.AgencyAnswers POLICE =
-      new AccessView.AgencyAnswers(
+  private static final AccessView.AgencyRepresentatives POLICE =
+      new AccessView.AgencyRepresentatives(
           "police",
           "The <police>",
           List.of(),
-          List.of(answering("p-2", "Bob", false)),
-          List.of(answering("p-2", "Bob", false), answering("p-4", "Di", false)),
+          List.of(representative("p-2", "Bob", false)),
+          List.of(representative("p-2", "Bob", false), representative("p-4", "Di", false)),
           Optional.of("p-4"),
           true);
 
   private static AccessView view(boolean answers, boolean declares) {
-    At when = new At(Scenes.NOW);
+    AtInstant when = new AtInstant(CasePageFixture.NOW);
     return new AccessView(
         "T-1",
         "Child <F>",
@@ -64,7 +65,7 @@ class AccessPagesTest {
                 "p-1",
                 "Ann",
                 "Manager",
-                List.of(new AccessGrounds.Ground("Manager", true, Optional.empty())),
+                List.of(new AccessDecision.AccessReason("Manager", true, Optional.empty())),
                 Optional.empty())),
         List.of(new AccessView.Waiting("p-2", "Bob", "Officer", Optional.of("<b>why</b>"), when)),
         List.of(new AccessView.Excluded("p-3", "Cy", when)),
@@ -76,14 +77,14 @@ class AccessPagesTest {
   }
 
   private static String render(AccessView view, List<FieldError> wrong) {
-    return Render.page(
+    return TestPageRenderer.page(
         "access/access.vm",
         Page.of(DESK, MenuSection.CASES, "Who may open this case"),
-        AccessPage.of(view, "/p/x/cases/T-1", Submitted.nothing(), wrong));
+        AccessPage.of(view, "/p/x/cases/T-1", FormData.empty(), wrong));
   }
 
   @Test
-  void show_whoever_keeps_the_case_requests_readers_and_conflicts() {
+  void show_requests_readers_and_conflicts_to_a_user_who_manages_access() {
     String html = render(view(true, true), List.of());
     assertTrue(html.contains("&lt;b&gt;why&lt;/b&gt;"), html);
     assertTrue(html.contains("action=\"/p/x/cases/T-1/access/give\""), html);
@@ -93,7 +94,7 @@ class AccessPagesTest {
   }
 
   @Test
-  void offer_no_answer_to_somebody_who_gives_none() {
+  void offer_no_answer_to_a_user_who_may_not_give_one() {
     String html = render(view(false, true), List.of());
     assertFalse(html.contains("/access/give"), html);
     assertTrue(html.contains("/access/conflict\""), html);
@@ -101,41 +102,41 @@ class AccessPagesTest {
   }
 
   @Test
-  void say_what_is_wrong_at_the_request_it_speaks_of() {
-    AccessForm form = new AccessForm("give", said("person", "p-2"));
-    List<FieldError> wrong = form.wrong();
+  void show_an_error_next_to_the_request_it_concerns() {
+    AccessForm form = new AccessForm("give", formData("person", "p-2"));
+    List<FieldError> wrong = form.errors();
     assertEquals(List.of("until-p-2"), wrong.stream().map(FieldError::control).toList());
     String html = render(view(true, true), wrong);
     assertTrue(html.contains("Enter the last day on which they may open the case"), html);
-    assertEquals("until-p-2", form.wrong(Reason.input("until", "Too late.")).control());
+    assertEquals("until-p-2", form.errors(Reason.input("until", "Too late.")).control());
     assertEquals(
         List.of("person"),
-        new AccessForm("conflict", said()).wrong().stream().map(FieldError::control).toList());
+        new AccessForm("conflict", formData()).errors().stream().map(FieldError::control).toList());
   }
 
   @Test
   void ask_a_member_of_a_body_for_their_own_part() {
     PersonId bob = new PersonId("p-2");
-    AccessForm refuses = new AccessForm("refuse", said("person", "p-2", "reason", "No need."));
+    AccessForm refuses = new AccessForm("refuse", formData("person", "p-2", "reason", "No need."));
     assertTrue(refuses.isAnswer());
     assertEquals(
         new Command.AgreeOnAccess(bob, AnswerAgreed.Reply.REFUSE, Optional.empty(), "No need."),
-        Command.AgreeOnAccess.forTheirPart(refuses.command()));
-    AccessForm conflict = new AccessForm("conflict", said("person", "p-2"));
+        Command.AgreeOnAccess.asMemberAgreement(refuses.command()));
+    AccessForm conflict = new AccessForm("conflict", formData("person", "p-2"));
     assertFalse(conflict.isAnswer());
   }
 
   @Test
-  void read_one_thing_at_a_time() {
+  void parse_one_command_at_a_time() {
     PersonId bob = new PersonId("p-2");
     assertEquals(
         new Command.RefuseAccess(bob, "No need."),
-        new AccessForm("refuse", said("person", "p-2", "reason", "No need.")).command());
+        new AccessForm("refuse", formData("person", "p-2", "reason", "No need.")).command());
     assertEquals(
         new Command.EndConflict(bob, ""),
-        new AccessForm("conflict-ended", said("person", "p-2")).command());
-    Submitted given =
-        said(
+        new AccessForm("conflict-ended", formData("person", "p-2")).command());
+    FormData given =
+        formData(
             "person",
             "p-2",
             "until-p-2-day",
@@ -159,14 +160,14 @@ class AccessPagesTest {
   }
 
   @Test
-  void show_the_contact_of_an_agency_nobody_but_their_own() {
-    AccessView.AgencyAnswers theirs =
-        new AccessView.AgencyAnswers(
+  void show_an_agency_contact_only_their_own_colleagues() {
+    AccessView.AgencyRepresentatives agencyRepresentatives =
+        new AccessView.AgencyRepresentatives(
             "police",
             "The police",
-            List.of(answering("p-2", "Bob", true), answering("p-4", "Di", false)),
+            List.of(representative("p-2", "Bob", true), representative("p-4", "Di", false)),
             List.of(),
-            List.of(answering("p-5", "Ed", false)),
+            List.of(representative("p-5", "Ed", false)),
             Optional.empty(),
             false);
     AccessView all = view(false, false);
@@ -175,7 +176,7 @@ class AccessPagesTest {
             new AccessView(
                 all.reference(),
                 all.title(),
-                List.of(theirs),
+                List.of(agencyRepresentatives),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -198,23 +199,23 @@ class AccessPagesTest {
     PersonId di = new PersonId("p-4");
     assertEquals(
         new Command.TakePart(di, "police", true),
-        new AccessForm("contact", said("person", "p-4", "agency", "police")).command());
+        new AccessForm("contact", formData("person", "p-4", "agency", "police")).command());
     assertEquals(
         new Command.EndPart(di, "police"),
-        new AccessForm("no-longer", said("person", "p-4", "agency", "police")).command());
+        new AccessForm("no-longer", formData("person", "p-4", "agency", "police")).command());
     assertEquals(
         List.of("answers-police"),
-        new AccessForm("answers", said("agency", "police"))
-            .wrong().stream().map(FieldError::control).toList());
+        new AccessForm("answers", formData("agency", "police"))
+            .errors().stream().map(FieldError::control).toList());
   }
 
   @Test
   void ask_by_reference_and_reason() {
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "access/ask.vm",
             Page.of(DESK, MenuSection.CASES, "Ask to open a case"),
-            new AskPage(
+            new AccessRequestPage(
                 "/p/x/ask-access",
                 "/p/x/cases",
                 "T-<1>",
@@ -226,9 +227,9 @@ class AccessPagesTest {
   }
 
   @Test
-  void close_the_case_to_whoever_declares_a_conflict() {
+  void remove_access_from_a_user_who_declares_a_conflict() {
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "access/conflict.vm",
             Page.of(DESK, MenuSection.CASES, "Declare a conflict of interest"),
             new ConflictPage(

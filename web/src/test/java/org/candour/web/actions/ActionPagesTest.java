@@ -12,30 +12,30 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.actions.ActionSheet;
+import org.candour.casework.actions.ActionExport;
+import org.candour.casework.actions.ActionSearchCriteria;
+import org.candour.casework.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.casework.actions.ActionView;
-import org.candour.casework.actions.ActionsWanted;
-import org.candour.casework.actions.ActionsWanted.Which;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.criteria.Value;
-import org.candour.journal.Happening.ActionAgreed;
-import org.candour.journal.Happening.ActionReported;
-import org.candour.journal.Happening.Recommended;
+import org.candour.journal.JournalEvent.ActionAgreed;
+import org.candour.journal.JournalEvent.ActionReported;
+import org.candour.journal.JournalEvent.Recommended;
 import org.candour.pathway.Step;
-import org.candour.proof.Octets;
-import org.candour.spreadsheet.Spreadsheet;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
-import org.candour.web.cases.CaseHead;
+import org.candour.proof.ByteString;
+import org.candour.spreadsheet.SpreadsheetWriter;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
-import org.candour.web.sheet.SheetFile;
 import org.candour.web.sheet.SheetTable;
-import org.candour.web.sheet.UnreadableList;
+import org.candour.web.sheet.SpreadsheetReader;
+import org.candour.web.sheet.UnreadableSpreadsheetException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -45,20 +45,23 @@ class ActionPagesTest {
   private static final LocalDate LAST = LocalDate.of(2026, 3, 30);
 
   /** Finds a case whose review has a notifying duty directly after a step. */
-  private static Scenes scenes() {
-    return Scenes.all().filter(its -> from(its).isPresent()).findFirst().orElseThrow();
+  private static CasePageFixture scenes() {
+    return CasePageFixture.all()
+        .filter(casePageFixture -> from(casePageFixture).isPresent())
+        .findFirst()
+        .orElseThrow();
   }
 
-  private static Optional<String> from(Scenes scenes) {
+  private static Optional<String> from(CasePageFixture scenes) {
     return scenes.type.steps().stream()
         .filter(step -> step instanceof Step.Obligation duty && !duty.tells().isEmpty())
-        .flatMap(step -> step.guard().ways())
+        .flatMap(step -> step.guard().prerequisites())
         .map(after -> after.step())
         .findFirst();
   }
 
   private static CaseView planned(boolean done) {
-    Scenes scenes = scenes();
+    CasePageFixture scenes = scenes();
     scenes.with(
         new Recommended(
             "recommendation-1",
@@ -98,22 +101,22 @@ class ActionPagesTest {
         Map.of());
   }
 
-  private static Submitted sent(String... fields) {
+  private static FormData formData(String... fields) {
     MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
     for (int i = 0; i < fields.length; i += 2) {
       sent.putSingle(fields[i], fields[i + 1]);
     }
-    return new Submitted(sent);
+    return new FormData(sent);
   }
 
   @Test
   void show_each_recommendation_above_its_actions_and_who_is_told_by_the_policy() {
     CaseView view = planned(true);
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "actions/plan.vm",
-            CaseHead.below(view, "Actions"),
-            PlanPage.of(view, List.of(action(view)), TODAY));
+            CaseHeader.subpage(view, "Actions"),
+            ActionPlanPage.of(view, List.of(action(view)), TODAY));
     assertTrue(html.contains("Tell &lt;each other&gt; sooner."), html);
     assertTrue(html.contains("<strong>What changed:</strong> 14 calls in May."), html);
     assertTrue(html.contains("Who is told of it, by your policy"), html);
@@ -124,20 +127,20 @@ class ActionPagesTest {
     CaseView open = planned(false);
     Page frame = Page.of(open.caller(), MenuSection.ACTIONS, "Action 1");
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "actions/action.vm",
             frame,
-            ActionPage.of(action(open), "/p/x", List.of(), Submitted.nothing(), List.of(), TODAY));
+            ActionPage.of(action(open), "/p/x", List.of(), FormData.empty(), List.of(), TODAY));
     assertTrue(html.contains("How far has it come?"), html);
     assertTrue(html.contains("Due in 14 days"), html);
     assertTrue(html.contains("Figures.xlsx"), html);
     assertFalse(html.contains("Accept this"), html);
     String done =
-        Render.page(
+        TestPageRenderer.page(
             "actions/action.vm",
             frame,
             ActionPage.of(
-                action(planned(true)), "/p/x", List.of(), Submitted.nothing(), List.of(), TODAY));
+                action(planned(true)), "/p/x", List.of(), FormData.empty(), List.of(), TODAY));
     assertFalse(done.contains("How far has it come?"), done);
     assertTrue(done.contains("Accept this"), done);
   }
@@ -145,26 +148,29 @@ class ActionPagesTest {
   @Test
   void list_them_and_print_them_for_a_board() {
     CaseView view = planned(true);
-    ActionsWanted wanted = new ActionsWanted("", "", Which.ALL, "");
+    ActionSearchCriteria wanted = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
     String list =
-        Render.page(
+        TestPageRenderer.page(
             "actions/actions.vm",
             Page.of(view.caller(), MenuSection.ACTIONS, "Actions"),
             ActionsPage.of(
-                new Lists.Page<>(List.of(action(view)), 1, 50, 1), view.caller(), wanted, TODAY));
+                new ListRows.Page<>(List.of(action(view)), 1, 50, 1),
+                view.caller(),
+                wanted,
+                TODAY));
     assertTrue(list.contains("Reported as done"), list);
     String board =
-        Render.page(
+        TestPageRenderer.page(
             "actions/board.vm",
             Page.of(view.caller(), MenuSection.ACTIONS, "Actions"),
-            BoardPage.of(List.of(action(view)), view.caller(), wanted, TODAY));
+            BoardReportPage.of(List.of(action(view)), view.caller(), wanted, TODAY));
     assertTrue(board.contains("1 action (all), none overdue, on 16 March 2026."), board);
   }
 
   @Test
   void take_several_actions_at_once_and_say_what_is_missing_of_each() {
-    Submitted said =
-        sent(
+    FormData formData =
+        formData(
             "from",
             "review-1/report",
             "recommends",
@@ -181,28 +187,29 @@ class ActionPagesTest {
             "2026",
             "what-2",
             "Write it down.");
-    AgreeForm form = new AgreeForm(said);
+    AddActionsForm form = new AddActionsForm(formData);
     assertEquals(
-        List.of("owner-2", "by-2"), form.wrong().stream().map(FieldError::control).toList());
+        List.of("owner-2", "by-2"), form.errors().stream().map(FieldError::control).toList());
     Command.AgreeActions command = (Command.AgreeActions) form.command();
     assertEquals(Optional.of("report"), command.step());
     assertEquals("police", command.actions().get(0).agency());
     assertEquals("mo", command.actions().get(0).person().orElseThrow().value());
     CaseView view = planned(false);
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "actions/add.vm",
-            CaseHead.below(view, "Add"),
-            AgreePage.of(view, List.of(), said, form.wrong()));
+            CaseHeader.subpage(view, "Add"),
+            AddActionsPage.of(view, List.of(), formData, form.errors()));
     assertTrue(html.contains("Choose who is to do it"), html);
     assertTrue(html.contains("Write it down.</textarea>"), html);
   }
 
   @Test
-  void are_a_spreadsheet_in_which_text_stays_text() throws IOException, UnreadableList {
+  void are_a_spreadsheet_in_which_text_stays_text()
+      throws IOException, UnreadableSpreadsheetException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
-    Spreadsheet.write(file, new ActionSheet(List.of(action(planned(true))), TODAY));
-    SheetTable table = SheetFile.read(Octets.of(file.toByteArray())).get(0);
+    SpreadsheetWriter.write(file, new ActionExport(List.of(action(planned(true))), TODAY));
+    SheetTable table = SpreadsheetReader.read(ByteString.of(file.toByteArray())).get(0);
     List<String> cells = table.rows().get(1).cells();
     assertEquals("=1+1 & ring <them>.", cells.get(4));
     assertEquals("2026-03-30", cells.get(6));

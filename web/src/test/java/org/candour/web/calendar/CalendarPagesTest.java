@@ -12,30 +12,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.body.Actor;
+import org.candour.casework.closure.ClosureImpact;
 import org.candour.casework.closure.ClosureView;
-import org.candour.casework.closure.Foretold;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.criteria.Value;
 import org.candour.engine.closure.Closure;
 import org.candour.engine.closure.Closures;
+import org.candour.engine.closure.DeadlineOrderConflict;
 import org.candour.engine.closure.MovedDate;
-import org.candour.engine.closure.OutOfOrder;
-import org.candour.engine.progress.Due;
-import org.candour.journal.Basis;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.DaysClosed;
-import org.candour.journal.Happening.DaysOpened;
-import org.candour.journal.Stamp;
-import org.candour.journal.Subject;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.EntryMetadata;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.DaysClosed;
+import org.candour.journal.JournalEvent.DaysOpened;
+import org.candour.journal.JournalSubject;
 import org.candour.journal.Verdict;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.time.Civil;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.time.AtInstant;
+import org.candour.time.LondonTime;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 import org.candour.web.shared.Link;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -44,21 +44,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The pages of closed days")
 class CalendarPagesTest {
-  private static final LocalDate TODAY = Civil.dayOf(Scenes.NOW);
+  private static final LocalDate TODAY = LondonTime.dayOf(CasePageFixture.NOW);
   private static final PersonId ANN = new PersonId("ann");
   private static final PersonId BEN = new PersonId("ben");
   private static final String WHY = "Training <b>";
 
-  private static Scenes scenes() {
-    return Scenes.all().findFirst().orElseThrow();
+  private static CasePageFixture scenes() {
+    return CasePageFixture.all().findFirst().orElseThrow();
   }
 
   /**
    * Builds a journal with future and past closures, one awaiting approval and one awaiting
    * reopening.
    */
-  private static List<Entry> journal() {
-    List<Entry> journal = new ArrayList<>();
+  private static List<JournalEntry> journal() {
+    List<JournalEntry> journal = new ArrayList<>();
     add(journal, closed(5), true);
     add(journal, closed(-40), true);
     add(journal, closed(-1), false);
@@ -67,19 +67,25 @@ class CalendarPagesTest {
     return journal;
   }
 
-  private static Happening closed(int days) {
+  private static JournalEvent closed(int days) {
     return new DaysClosed(TODAY.plusDays(days), TODAY.plusDays(days), WHY);
   }
 
-  private static void add(List<Entry> journal, Happening what, boolean counts) {
-    Stamp stamp =
-        new Stamp(new At(Scenes.NOW), Scenes.NOW, new Actor(ANN, "Manager"), Basis.ACT, 1, 1);
+  private static void add(List<JournalEntry> journal, JournalEvent event, boolean counts) {
+    EntryMetadata stamp =
+        new EntryMetadata(
+            new AtInstant(CasePageFixture.NOW),
+            CasePageFixture.NOW,
+            new Actor(ANN, "Manager"),
+            EntryBasis.ACT,
+            1,
+            1);
     journal.add(
-        new Entry(
-            Subject.ofPartnership("p"),
+        new JournalEntry(
+            JournalSubject.ofPartnership("p"),
             journal.size() + 1L,
             stamp,
-            what,
+            event,
             new Verdict(counts, List.of(), Map.of())));
   }
 
@@ -95,9 +101,9 @@ class CalendarPagesTest {
   }
 
   private static String list(boolean manages) {
-    return Render.page(
+    return TestPageRenderer.page(
         "calendar/calendar.vm",
-        CalendarAddress.page(scenes().caller(), CalendarAddress.TITLE),
+        CalendarUrls.page(scenes().caller(), CalendarUrls.TITLE),
         CalendarPage.of(view(ANN, manages), scenes().caller()));
   }
 
@@ -114,59 +120,59 @@ class CalendarPagesTest {
   }
 
   @Test
-  void offer_nothing_to_whoever_may_not() {
+  void offer_no_actions_to_an_unauthorised_user() {
     String html = list(false);
     assertFalse(html.contains("/calendar/close"), html);
     assertFalse(html.contains("/calendar/1\""), html);
     assertFalse(html.contains("Ann"), html);
   }
 
-  private static Submitted said(String... pairs) {
+  private static FormData formData(String... pairs) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     for (int i = 0; i < pairs.length; i += 2) {
       form.putSingle(pairs[i], pairs[i + 1]);
     }
-    return new Submitted(form);
+    return new FormData(form);
   }
 
-  private static Foretold foretold(Scenes scenes, boolean opens, boolean second) {
-    List<Foretold.Moved> moved =
+  private static ClosureImpact impact(CasePageFixture scenes, boolean opens, boolean second) {
+    List<ClosureImpact.Moved> moved =
         scenes.view(scenes.caller()).assessment().open().stream()
             .filter(due -> due.dueBefore().isPresent())
-            .map(due -> new Foretold.Moved("T-2026-0001", of(due)))
+            .map(due -> new ClosureImpact.Moved("T-2026-0001", of(due)))
             .toList();
-    return new Foretold(
+    return new ClosureImpact(
         TODAY, TODAY.plusDays(1), WHY, opens, second, 9, moved, List.of(), outOfOrder(moved));
   }
 
-  private static List<Foretold.Misplaced> outOfOrder(List<Foretold.Moved> moved) {
+  private static List<ClosureImpact.Misplaced> outOfOrder(List<ClosureImpact.Moved> moved) {
     return moved.stream()
         .limit(1)
-        .map(one -> one.date().due())
-        .map(due -> new Foretold.Misplaced("T-2026-0001", new OutOfOrder(due, due)))
+        .map(otherMoved -> otherMoved.date().due())
+        .map(due -> new ClosureImpact.Misplaced("T-2026-0001", new DeadlineOrderConflict(due, due)))
         .toList();
   }
 
-  private static MovedDate of(Due due) {
+  private static MovedDate of(StepDeadline due) {
     return new MovedDate(Optional.of(due), Optional.empty());
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void show_which_dates_move_before_any_does(Scenes scenes) {
-    CloseForm form =
-        new CloseForm(
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_which_dates_move_before_any_does(CasePageFixture scenes) {
+    CloseDaysForm form =
+        new CloseDaysForm(
             scenes.caller(),
-            said("from-day", "5", "from-month", "6", "from-year", "2026", "name", WHY));
-    assertEquals(List.of(), form.wrong());
+            formData("from-day", "5", "from-month", "6", "from-year", "2026", "name", WHY));
+    assertEquals(List.of(), form.errors());
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "calendar/close-check.vm",
-            CalendarAddress.below(scenes.caller(), "Close"),
-            form.page(foretold(scenes, false, true), List.of(Link.to("The panel, 5 June", "/m"))));
+            CalendarUrls.below(scenes.caller(), "Close"),
+            form.page(impact(scenes, false, true), List.of(Link.to("The panel, 5 June", "/m"))));
     assertTrue(html.contains("href=\"/m\">The panel, 5 June"), html);
     assertTrue(html.contains("Nothing has been closed yet."), html);
-    boolean moves = !foretold(scenes, false, true).moved().isEmpty();
+    boolean moves = !impact(scenes, false, true).moved().isEmpty();
     assertEquals(moves, html.contains("No longer due"), html);
     assertEquals(moves, html.contains("/cases/T-2026-0001\""), html);
     assertEquals(moves, html.contains("has to wait for it, and is due by"), html);
@@ -176,43 +182,44 @@ class CalendarPagesTest {
 
   @Test
   void ask_again_for_what_is_missing_with_the_rest_kept() {
-    CloseForm form = new CloseForm(scenes().caller(), said("name", WHY, "until-day", "5"));
-    List<FieldError> wrong = form.wrong();
+    CloseDaysForm form =
+        new CloseDaysForm(scenes().caller(), formData("name", WHY, "until-day", "5"));
+    List<FieldError> wrong = form.errors();
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "calendar/close-form.vm",
-            CalendarAddress.below(scenes().caller(), "Close"),
+            CalendarUrls.below(scenes().caller(), "Close"),
             form.page(wrong));
     assertTrue(html.contains("Enter the day, or the first day"), html);
     assertTrue(html.contains("The last day must have a day, a month and a year"), html);
     assertTrue(html.contains("value=\"Training &lt;b&gt;\""), html);
   }
 
-  private static String one(long place, PersonId who) {
+  private static String closurePage(long place, PersonId who) {
     ClosureView view = view(who, true);
     Closure closure = view.at(place).orElseThrow();
-    return Render.page(
+    return TestPageRenderer.page(
         "calendar/closure.vm",
-        CalendarAddress.below(scenes().caller(), "One"),
+        CalendarUrls.below(scenes().caller(), "One"),
         ClosurePage.of(
             closure,
             view,
-            foretold(scenes(), closure.counts(), false),
+            impact(scenes(), closure.counts(), false),
             scenes().caller(),
-            Submitted.nothing(),
+            FormData.empty(),
             List.of()));
   }
 
   @Test
-  void let_the_second_person_answer_and_whoever_asked_give_up() {
-    assertTrue(one(3, BEN).contains("Yes, it counts from now on"));
-    assertTrue(one(3, BEN).contains("Asked by Ann &lt;i&gt;"));
-    assertTrue(one(4, BEN).contains("again?"));
-    String own = one(3, ANN);
+  void let_the_second_person_answer_and_the_requester_cancel() {
+    assertTrue(closurePage(3, BEN).contains("Yes, it counts from now on"));
+    assertTrue(closurePage(3, BEN).contains("Asked by Ann &lt;i&gt;"));
+    assertTrue(closurePage(4, BEN).contains("again?"));
+    String own = closurePage(3, ANN);
     assertFalse(own.contains("Yes, it counts from now on"), own);
     assertTrue(own.contains("Give it up"), own);
     assertTrue(own.contains("Nobody else is in the business unit now."), own);
-    assertFalse(one(3, BEN).contains("Nobody else is in the business unit now."));
-    assertTrue(one(1, BEN).contains("Why are these days worked after all?"));
+    assertFalse(closurePage(3, BEN).contains("Nobody else is in the business unit now."));
+    assertTrue(closurePage(1, BEN).contains("Why are these days worked after all?"));
   }
 }

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The deadlines of a case")
 class DeadlinesTest {
-  private static Deadline due(String name, String owes, String day, Badge.Look look) {
-    return new Deadline(
+  private static DeadlineView due(String name, String owes, String day, Badge.Look look) {
+    return new DeadlineView(
         name,
         owes,
         "",
@@ -23,24 +23,24 @@ class DeadlinesTest {
   }
 
   @Test
-  void name_what_several_owe_alike_once() {
-    Deadline police = due("Check", "Police", "14 January 2026", Badge.Look.TRACK);
-    Deadline health = due("Check", "Health", "14 January 2026", Badge.Look.TRACK);
-    Deadline chair = due("Decision", "Chair", "14 January 2026", Badge.Look.TRACK);
-    Deadline schools = due("Check", "Schools", "14 January 2026", Badge.Look.TRACK);
+  void group_identical_deadlines_of_several_owners() {
+    DeadlineView police = due("Check", "Police", "14 January 2026", Badge.Look.TRACK);
+    DeadlineView health = due("Check", "Health", "14 January 2026", Badge.Look.TRACK);
+    DeadlineView chair = due("Decision", "Chair", "14 January 2026", Badge.Look.TRACK);
+    DeadlineView schools = due("Check", "Schools", "14 January 2026", Badge.Look.TRACK);
     assertEquals(
         List.of(
             due("Check", "Police, Health and Schools", "14 January 2026", Badge.Look.TRACK), chair),
-        Deadline.together(List.of(police, health, chair, schools)));
+        DeadlineView.merge(List.of(police, health, chair, schools)));
   }
 
   @Test
-  void keep_apart_what_is_due_on_another_day_or_stands_otherwise() {
-    List<Deadline> all =
+  void keep_apart_deadlines_with_a_different_date_or_status() {
+    List<DeadlineView> all =
         List.of(
             due("Check", "Police", "14 January 2026", Badge.Look.TRACK),
             due("Check", "Health", "15 January 2026", Badge.Look.TRACK),
             due("Check", "Schools", "14 January 2026", Badge.Look.OVER));
-    assertEquals(all, Deadline.together(all));
+    assertEquals(all, DeadlineView.merge(all));
   }
 }

@@ -6,44 +6,45 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.casework.cases.CaseView;
-import org.candour.journal.Happening;
+import org.candour.journal.JournalEvent;
 import org.candour.pathway.ReviewType;
-import org.candour.web.Paths;
-import org.candour.web.Render;
+import org.candour.web.PathwayCaseFixture;
+import org.candour.web.TestPageRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The page of a case says")
 class PathsOnThePageTest {
-  private final Paths paths = new Paths();
+  private final PathwayCaseFixture paths = new PathwayCaseFixture();
 
   private String page(String post) {
     CaseView view = paths.view(post);
-    return Render.page(
+    return TestPageRenderer.page(
         "cases/steps.vm",
-        CaseHead.page(paths.caller(post), view.title()),
-        new CasePages(view).steps());
+        CaseHeader.page(paths.caller(post), view.title()),
+        new CasePageFactory(view).steps());
   }
 
-  private String oneScreen(String post) {
+  private String overview(String post) {
     CaseView view = paths.view(post);
-    return Render.page(
+    return TestPageRenderer.page(
         "cases/case.vm",
-        CaseHead.page(paths.caller(post), view.title()),
-        new OneScreen(view).page(true));
+        CaseHeader.page(paths.caller(post), view.title()),
+        new CaseOverviewBuilder(view).page(true));
   }
 
   private String history(String post) {
     CaseView view = paths.view(post);
-    CasePages pages = new CasePages(view);
-    return Render.page(
+    CasePageFactory pages = new CasePageFactory(view);
+    return TestPageRenderer.page(
         "cases/history.vm",
-        CaseHead.below(view, "History"),
-        new HistoryPage(CaseHead.of(view, "/history"), pages.events(), pages.unseen()));
+        CaseHeader.subpage(view, "History"),
+        new HistoryPage(CaseHeader.of(view, "/history"), pages.events(), pages.withheldReasons()));
   }
 
-  private static Happening done(String step) {
-    return new Happening.StepDone("review-1", step, Optional.empty(), Optional.empty(), Map.of());
+  private static JournalEvent done(String step) {
+    return new JournalEvent.StepDone(
+        "review-1", step, Optional.empty(), Optional.empty(), Map.of());
   }
 
   @Test
@@ -56,7 +57,7 @@ class PathsOnThePageTest {
   void that_the_review_ended_and_with_what() {
     paths.does(
         "manager",
-        new Happening.DecisionMade(
+        new JournalEvent.DecisionMade(
             "review-1", "decide", "none", Map.of(), Optional.empty(), Optional.empty()));
 
     assertTrue(page("manager").contains("This review ended on"));
@@ -64,15 +65,16 @@ class PathsOnThePageTest {
   }
 
   @Test
-  void by_when_a_rung_has_to_settle_a_disagreement_and_that_it_went_up() {
+  void that_a_disagreement_was_escalated_and_when_it_must_be_settled() {
     paths.does(
         "manager",
-        new Happening.DisagreementRaised("review-1", "decide", Map.of(), Optional.empty()));
+        new JournalEvent.DisagreementRaised("review-1", "decide", Map.of(), Optional.empty()));
     assertTrue(page("director").contains("Settle: What is done"));
 
     paths.does(
         "director",
-        new Happening.DisagreementEscalated("review-1", "decide", 2, Map.of(), Optional.empty()));
+        new JournalEvent.DisagreementEscalated(
+            "review-1", "decide", 2, Map.of(), Optional.empty()));
     assertTrue(history("director").contains("It came to Chief Executive."));
   }
 
@@ -81,15 +83,15 @@ class PathsOnThePageTest {
     paths.does("chief", done("other"));
 
     assertTrue(page("director").contains("Not shown to you yet"));
-    assertTrue(oneScreen("director").contains("1 thing is not shown to you yet"));
+    assertTrue(overview("director").contains("1 thing is not shown to you yet"));
     assertFalse(page("director").contains("app-finished__name\">The Chief Executive"));
     assertTrue(history("director").contains("Not shown to you yet"));
     assertFalse(history("director").contains("Entry 3."));
     assertTrue(history("chief").contains("Entry 3."));
   }
 
-  private static Happening told() {
-    return new Happening.StepDone(
+  private static JournalEvent notified() {
+    return new JournalEvent.StepDone(
         ReviewType.OF_CASE, "told", Optional.empty(), Optional.empty(), Map.of());
   }
 
@@ -99,7 +101,7 @@ class PathsOnThePageTest {
 
     assertTrue(page.contains("Duties of the case itself"));
     assertTrue(page.contains("/duties/told/do\""));
-    assertTrue(oneScreen("manager").contains("/duties/told/do\""));
+    assertTrue(overview("manager").contains("/duties/told/do\""));
     assertTrue(page.contains("Deadlines<span class=\"govuk-visually-hidden\"> of the case itself"));
   }
 
@@ -107,7 +109,7 @@ class PathsOnThePageTest {
   void that_the_case_itself_owes_it_still_when_its_review_has_ended() {
     paths.does(
         "manager",
-        new Happening.DecisionMade(
+        new JournalEvent.DecisionMade(
             "review-1", "decide", "none", Map.of(), Optional.empty(), Optional.empty()));
 
     assertTrue(page("manager").contains("/duties/told/do\""));
@@ -115,7 +117,7 @@ class PathsOnThePageTest {
 
   @Test
   void that_what_the_case_itself_owed_was_done() {
-    paths.does("manager", told());
+    paths.does("manager", notified());
 
     assertFalse(page("manager").contains("/duties/told/do\""));
     assertTrue(page("manager").contains("app-finished__name\">Family told of the case"));
@@ -123,7 +125,7 @@ class PathsOnThePageTest {
   }
 
   @Test
-  void nothing_of_it_once_both_have_said_it() {
+  void nothing_about_hidden_steps_once_both_have_decided() {
     paths.does("chief", done("other")).does("director", done("one"));
 
     assertFalse(page("director").contains("Not shown to you yet"));

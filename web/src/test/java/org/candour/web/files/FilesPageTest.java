@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.cases.CaseView;
+import org.candour.casework.files.AttachmentTarget;
 import org.candour.casework.files.FileView;
 import org.candour.casework.files.FilesView;
-import org.candour.casework.files.Where;
 import org.candour.journal.AttachedFile;
-import org.candour.journal.StepOf;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.journal.ReviewStepKey;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.FieldError;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -39,21 +39,22 @@ class FilesPageTest {
         List.of(before));
   }
 
-  private static FilesView view(CaseView its, FileView... files) {
-    return new FilesView(its.caller(), Optional.of(its), Optional.empty(), List.of(files), LARGEST);
+  private static FilesView view(CaseView caseView, FileView... files) {
+    return new FilesView(
+        caseView.caller(), Optional.of(caseView), Optional.empty(), List.of(files), LARGEST);
   }
 
   private static String page(FilesView view, String replaces) {
-    FilesFrame frame = FilesFrame.of(view);
-    return Render.page(
+    FilesPageLayout frame = FilesPageLayout.of(view);
+    return TestPageRenderer.page(
         "files/files.vm", frame.page(), FilesPage.of(view, frame, "").replacing(replaces));
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void shows_what_there_is_and_takes_more_under_any_framework(Scenes scenes) {
-    CaseView its = scenes.goOn().view();
-    String empty = page(view(its), "");
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void lists_files_and_accepts_uploads_under_any_framework(CasePageFixture scenes) {
+    CaseView caseView = scenes.advance().view();
+    String empty = page(view(caseView), "");
     assertTrue(empty.contains("Nothing has been attached yet"), empty);
     assertTrue(empty.contains("enctype=\"multipart/form-data\""), empty);
     assertTrue(empty.contains("The case as a whole"), empty);
@@ -62,7 +63,7 @@ class FilesPageTest {
     String page =
         page(
             view(
-                its,
+                caseView,
                 file(4, "A <b>.pdf", FileView.State.OPENS, first),
                 file(5, "New.pdf", FileView.State.BEING_CHECKED),
                 file(6, "", FileView.State.ERASED)),
@@ -77,29 +78,30 @@ class FilesPageTest {
 
   @Test
   void asks_for_one_file_where_another_is_replaced_and_says_what_was_wrong_with_some() {
-    CaseView its = Scenes.all().findFirst().orElseThrow().view();
-    FilesView view = view(its, file(4, "Old.pdf", FileView.State.OPENS));
+    CaseView caseView = CasePageFixture.all().findFirst().orElseThrow().view();
+    FilesView view = view(caseView, file(4, "Old.pdf", FileView.State.OPENS));
     String page = page(view, "4");
     assertTrue(page.contains("Attach a new version of “Old.pdf”"), page);
     assertTrue(page.contains("name=\"replaces\" value=\"4\""), page);
     assertFalse(page.contains(" multiple"), page);
-    FilesFrame frame = FilesFrame.of(view);
+    FilesPageLayout frame = FilesPageLayout.of(view);
     String wrong =
-        Render.page(
+        TestPageRenderer.page(
             "files/files.vm",
             frame.page(),
             FilesPage.of(view, frame, "")
-                .after(List.of("One.pdf"), List.of(FieldError.input("files", "“Two” is empty."))));
+                .withUploadResult(
+                    List.of("One.pdf"), List.of(FieldError.input("files", "“Two” is empty."))));
     assertTrue(wrong.contains("<a href=\"#files\">“Two” is empty.</a>"), wrong);
     assertTrue(wrong.contains("<li>One.pdf</li>"), wrong);
   }
 
   @Test
   void says_what_a_file_belongs_to_as_a_form_does() {
-    assertEquals(new Where.InCase("K-1"), Places.where("K-1", ""));
+    assertEquals(new AttachmentTarget.InCase("K-1"), AttachmentTargetOptions.parse("K-1", ""));
     assertEquals(
-        new Where.InCase(
-            "K-1", Optional.of(new StepOf("review-1", "returns")), Optional.of("police")),
-        Places.where("K-1", "review-1/returns/police"));
+        new AttachmentTarget.InCase(
+            "K-1", Optional.of(new ReviewStepKey("review-1", "returns")), Optional.of("police")),
+        AttachmentTargetOptions.parse("K-1", "review-1/returns/police"));
   }
 }

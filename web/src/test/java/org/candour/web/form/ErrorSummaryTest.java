@@ -27,7 +27,7 @@ class ErrorSummaryTest {
   private static FieldError silent(String field) {
     return FieldError.of(
         Reason.of(RULE, field, "“" + field + "” has no answer. A decision says why.")
-            .toMend("Answer it."),
+            .withRemedy("Answer it."),
         field);
   }
 
@@ -49,7 +49,7 @@ class ErrorSummaryTest {
   }
 
   @Test
-  void leaves_a_reason_that_stands_alone_as_it_is() {
+  void leaves_a_single_reason_ungrouped() {
     ErrorSummary summary = ErrorSummary.of(List.of(silent("learning")));
     ErrorSummary.Group group = summary.groups().get(0);
     assertFalse(group.several());
@@ -61,7 +61,7 @@ class ErrorSummaryTest {
   }
 
   @Test
-  void keeps_what_rests_on_no_rule_apart() {
+  void lists_errors_without_a_rule_separately() {
     ErrorSummary summary =
         ErrorSummary.of(
             List.of(FieldError.input("a", "Enter a"), FieldError.input("b", "Enter b")));

@@ -8,10 +8,10 @@ import org.candour.casework.cases.CaseView;
 import org.candour.casework.letters.Addressee;
 import org.candour.casework.letters.LetterKind;
 import org.candour.casework.letters.LettersView;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
-import org.candour.web.cases.CaseHead;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,19 +22,19 @@ class LettersPageTest {
 
   @ParameterizedTest
   @EnumSource(LetterKind.class)
-  void has_an_address_for_each_kind(LetterKind kind) {
+  void has_a_url_for_each_kind(LetterKind kind) {
     String path = LetterDownload.class.getAnnotation(Path.class).value();
     assertTrue(kind.code().matches(path.replaceAll(".*\\{letter: (.*)}", "$1")), path);
   }
 
   @Test
-  void leads_to_one_for_each_to_whom_it_can_go() {
-    CaseView view = Scenes.all().findFirst().orElseThrow().view();
-    ReviewStanding review = view.assessment().reviews().get(0);
+  void links_to_a_letter_for_each_possible_recipient() {
+    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    ReviewStatus review = view.assessment().reviews().get(0);
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "letters/letters.vm",
-            CaseHead.below(view, "Letters"),
+            CaseHeader.subpage(view, "Letters"),
             LettersPage.of(
                 new LettersView(
                     view,

@@ -8,15 +8,15 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
+import org.candour.casework.mail.MailFailure;
 import org.candour.casework.mail.MailView;
 import org.candour.casework.mail.MailView.About;
 import org.candour.casework.mail.MailView.NotSent;
 import org.candour.casework.mail.MailView.Unreached;
-import org.candour.casework.mail.WhyNotSent;
 import org.candour.tenancy.PersonId;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
-import org.candour.web.form.Submitted;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.form.FormData;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The page about mail")
 class MailPageTest {
-  private static final Scenes SCENES = Scenes.all().findFirst().orElseThrow();
+  private static final CasePageFixture SCENES = CasePageFixture.all().findFirst().orElseThrow();
   private static final PersonId ANN = new PersonId("ann/1");
 
-  private static NotSent notSent(WhyNotSent why) {
+  private static NotSent notSent(MailFailure why) {
     return new NotSent(
         "01kexwjwmvj7kbtrws5kzrqfh0",
         ANN,
@@ -36,26 +36,26 @@ class MailPageTest {
             new About("This is overdue", Optional.of("NS-2026-0001")),
             new About("A meeting: Review Panel", Optional.empty())),
         why,
-        Scenes.NOW,
-        Optional.of(Scenes.NOW.plusSeconds(60)).filter(next -> !why.last()));
+        CasePageFixture.NOW,
+        Optional.of(CasePageFixture.NOW.plusSeconds(60)).filter(next -> !why.permanent()));
   }
 
   private static String html(MailView view, boolean sends) {
-    return Render.page(
+    return TestPageRenderer.page(
         "mail/mail.vm",
         Page.of(SCENES.caller(), MenuSection.WORK, "Mail"),
         MailPage.of(view, SCENES.caller(), sends ? "candour@example.org" : "", List.of()));
   }
 
   @Test
-  void says_who_was_not_told_of_what_and_why() {
+  void lists_undelivered_mail_with_recipient_and_reason() {
     String html =
         html(
             new MailView(
                 Optional.of("me@example.org"),
                 true,
                 true,
-                List.of(notSent(WhyNotSent.REFUSED), notSent(WhyNotSent.AWAY)),
+                List.of(notSent(MailFailure.REFUSED), notSent(MailFailure.AWAY)),
                 List.of(new Unreached(ANN, "Ann"))),
             true);
     assertTrue(html.contains("Ann &lt;b&gt; Carter"), html);
@@ -68,7 +68,7 @@ class MailPageTest {
   }
 
   @Test
-  void says_so_where_nothing_is_sent_or_nobody_is_reached() {
+  void shows_when_mail_is_off_or_no_recipient_has_an_address() {
     String html = html(new MailView(Optional.empty(), false, false, List.of(), List.of()), false);
     assertTrue(html.contains("This service sends no mail"), html);
     assertTrue(html.contains("No work email address of yours is known"), html);
@@ -78,11 +78,11 @@ class MailPageTest {
   private static Optional<Command.OnMail> sent(String name, String value) {
     MultivaluedHashMap<String, String> fields = new MultivaluedHashMap<>();
     fields.add(name, value);
-    return MailPage.command(new Submitted(fields));
+    return MailPage.command(new FormData(fields));
   }
 
   @Test
-  void takes_what_it_offers_and_nothing_else() {
+  void accepts_only_the_actions_it_offers() {
     assertEquals(Optional.of(new Command.ChooseMail(true)), sent("how", "daily"));
     assertEquals(Optional.of(new Command.ChooseMail(false)), sent("how", "each"));
     assertEquals(Optional.empty(), sent("how", "never"));

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.operating.Joining.Invited;
-import org.candour.operating.Joining.Standing;
-import org.candour.operating.OpenPartnership;
+import org.candour.operating.InvitationLinkService.InvitationDetails;
+import org.candour.operating.InvitationLinkService.Standing;
+import org.candour.operating.TenantSummary;
 import org.candour.tenancy.PartnershipId;
-import org.candour.web.Render;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -22,19 +22,19 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OperatorPagesTest {
   private static final Instant NOW = Instant.parse("2026-12-23T10:00:00Z");
 
-  private static OpenPartnership partnership(
-      String id, Optional<Instant> closed, OpenPartnership.Link link) {
-    return new OpenPartnership(
+  private static TenantSummary partnership(
+      String id, Optional<Instant> closed, TenantSummary.Link link) {
+    return new TenantSummary(
         new PartnershipId(id), "Partnership " + id, NOW, closed, Optional.of(link));
   }
 
   @Test
-  void offer_a_new_link_until_somebody_has_come_in() {
-    OpenPartnership.Link taken = new OpenPartnership.Link(NOW, Optional.of(NOW));
-    OpenPartnership.Link waits =
-        new OpenPartnership.Link(NOW.plus(Duration.ofDays(7)), Optional.empty());
+  void offer_a_new_link_until_an_invitation_is_accepted() {
+    TenantSummary.Link taken = new TenantSummary.Link(NOW, Optional.of(NOW));
+    TenantSummary.Link waits =
+        new TenantSummary.Link(NOW.plus(Duration.ofDays(7)), Optional.empty());
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "operator/partnerships.vm",
             Page.plain("Partnerships"),
             PartnershipsPage.of(
@@ -57,11 +57,11 @@ class OperatorPagesTest {
     JoinPage page =
         JoinPage.of(
             open
-                ? new Invited(standing, "Ashmere", "Jo Hartley", true, false, List.of())
-                : Invited.not(standing),
+                ? new InvitationDetails(standing, "Ashmere", "Jo Hartley", true, false, List.of())
+                : InvitationDetails.unusable(standing),
             "/join/a/b",
             true);
-    String html = Render.page("operator/join.vm", Page.plain(page.title()), page);
+    String html = TestPageRenderer.page("operator/join.vm", Page.plain(page.title()), page);
     assertTrue(html.contains(page.next()), html);
     assertTrue(open == html.contains("I am Jo Hartley"), html);
   }

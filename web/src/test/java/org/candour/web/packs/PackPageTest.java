@@ -8,31 +8,32 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.cases.CaseView;
-import org.candour.casework.packs.Cover;
-import org.candour.casework.packs.PackOf;
+import org.candour.casework.packs.PackCover;
+import org.candour.casework.packs.PackListView;
+import org.candour.casework.packs.PackTarget;
 import org.candour.casework.packs.PackView;
-import org.candour.casework.packs.PackView.Making;
 import org.candour.casework.packs.PackView.Part;
-import org.candour.casework.packs.PacksView;
+import org.candour.casework.packs.PackView.Progress;
 import org.candour.casework.store.packs.PackCopyRow.State;
 import org.candour.casework.store.packs.PackFailure;
 import org.candour.printing.Booklet.Place;
 import org.candour.printing.Passage;
 import org.candour.rule.Reason;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The page of a pack")
 class PackPageTest {
   private static final Instant MADE = Instant.parse("2026-01-14T09:15:00Z");
-  private static final CaseView CASE = Scenes.all().findFirst().orElseThrow().view();
-  private static final PackOf OF = new PackOf.OfReview(CASE.reference(), "review-1");
+  private static final CaseView CASE = CasePageFixture.all().findFirst().orElseThrow().view();
+  private static final PackTarget OF = new PackTarget.OfReview(CASE.reference(), "review-1");
 
-  private static String page(int pages, Optional<Making> file, Part... parts) {
-    Cover cover =
-        new Cover("Pack for <b>", "OFFICIAL-SENSITIVE", "Page", List.of(new Passage.Words("Hi.")));
+  private static String page(int pages, Optional<Progress> file, Part... parts) {
+    PackCover cover =
+        new PackCover(
+            "Pack for <b>", "OFFICIAL-SENSITIVE", "Page", List.of(new Passage.Words("Hi.")));
     PackView view =
         new PackView(
             CASE.caller(),
@@ -46,8 +47,9 @@ class PackPageTest {
             pages,
             List.of(parts),
             file);
-    PackFrame frame = PackFrame.of(view.caller(), OF, view.inCase(), view.atMeeting(), "The pack");
-    return Render.page("packs/pack.vm", frame.page(), PackPage.of(view, frame, true));
+    PackPageLayout frame =
+        PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "The pack");
+    return TestPageRenderer.page("packs/pack.vm", frame.page(), PackPage.of(view, frame, true));
   }
 
   private static Part part(Place place, boolean shown, Passage... passages) {
@@ -66,14 +68,14 @@ class PackPageTest {
   }
 
   @Test
-  void has_the_numbers_of_the_file_where_each_page_begins() {
+  void shows_the_pdf_page_numbers_where_each_page_begins() {
     Passage.Table table =
         new Passage.Table(
             "By day", List.of("Day", "What"), List.of(List.of("1", "a"), List.of("2", "b")));
     String page =
         page(
             7,
-            Optional.of(new Making(State.MADE, 2, 2, 100, Optional.empty())),
+            Optional.of(new Progress(State.MADE, 2, 2, 100, Optional.empty())),
             part(
                 new Place(3, 3, List.of(3, 4, 4, 5), Optional.empty()),
                 true,
@@ -93,12 +95,12 @@ class PackPageTest {
   }
 
   @Test
-  void says_how_far_it_is_while_it_is_being_made() {
+  void shows_progress_while_it_is_generated() {
     assertThat(page(0, waiting(0))).contains("The pack is waiting to start.");
     assertThat(page(0, waiting(25)))
         .contains("The pack is being created: 25% done.", "value=\"25\"")
         .contains("/packs/1?progress=true\">Check progress");
-    Making failed = new Making(State.FAILED, 0, 0, 0, Optional.of(PackFailure.STORAGE));
+    Progress failed = new Progress(State.FAILED, 0, 0, 0, Optional.of(PackFailure.STORAGE));
     assertThat(page(0, Optional.of(failed)))
         .contains(PackFailure.STORAGE.message(), "Begin again")
         .doesNotContain("<progress");
@@ -108,21 +110,23 @@ class PackPageTest {
   }
 
   @Test
-  void is_listed_with_what_is_new_for_whoever_makes_them() {
-    PacksView view =
-        new PacksView(
+  void is_listed_with_what_is_new_for_users_who_make_packs() {
+    PackListView view =
+        new PackListView(
             CASE.caller(),
             OF,
             Optional.of(CASE),
             Optional.empty(),
             "Rapid review",
-            List.of(new PacksView.Line(1, MADE, "Ann <b>", 12, 3)),
+            List.of(new PackListView.Line(1, MADE, "Ann <b>", 12, 3)),
             2,
             true);
-    PackFrame frame = PackFrame.of(view.caller(), OF, view.inCase(), view.atMeeting(), "Packs");
-    Reason why = Reason.integrity("pack", "Nothing has come.").toMend("Wait.");
+    PackPageLayout frame =
+        PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "Packs");
+    Reason why = Reason.integrity("pack", "Nothing has come.").withRemedy("Wait.");
     String page =
-        Render.page("packs/packs.vm", frame.page(), PacksPage.of(view, frame, List.of(why)));
+        TestPageRenderer.page(
+            "packs/packs.vm", frame.page(), PacksPage.of(view, frame, List.of(why)));
     assertTrue(page.contains("12 pages. Put together 14 January 2026"), page);
     assertTrue(page.contains("Make a supplement"), page);
     assertTrue(page.contains("Nothing has come."), page);
@@ -147,7 +151,7 @@ class PackPageTest {
     assertThat(page(3, Optional.empty(), part)).contains("at\nhome");
   }
 
-  private static Optional<Making> waiting(int percent) {
-    return Optional.of(new Making(State.WAITS, 0, 4, percent, Optional.empty()));
+  private static Optional<Progress> waiting(int percent) {
+    return Optional.of(new Progress(State.WAITS, 0, 4, percent, Optional.empty()));
   }
 }

@@ -19,31 +19,31 @@ import org.candour.casework.command.Command;
 import org.candour.casework.people.PeopleView;
 import org.candour.casework.record.PeopleHistory;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists;
+import org.candour.casework.request.ListRows;
 import org.candour.criteria.Value;
 import org.candour.engine.Engine;
 import org.candour.engine.people.Roster;
 import org.candour.framework.Framework;
-import org.candour.journal.Basis;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.journal.Happening.Appointed;
-import org.candour.journal.Happening.AppointmentEnded;
-import org.candour.journal.Happening.Corrected;
-import org.candour.journal.Happening.PersonNamed;
-import org.candour.journal.Happening.SampleDrawn;
-import org.candour.journal.Stamp;
-import org.candour.journal.Subject;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.EntryMetadata;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Appointed;
+import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.PersonNamed;
+import org.candour.journal.JournalEvent.SampleDrawn;
+import org.candour.journal.JournalSubject;
 import org.candour.journal.Verdict;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.time.Civil;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.time.AtInstant;
+import org.candour.time.LondonTime;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,15 +53,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PeoplePagesTest {
   private static final PersonId ANN = new PersonId("ann/1 <b>");
   private static final PersonId BEN = new PersonId("ben");
-  private static final LocalDate TODAY = Civil.dayOf(Scenes.NOW);
+  private static final LocalDate TODAY = LondonTime.dayOf(CasePageFixture.NOW);
   private static final String NAME = "Ann <script> O'Hara";
 
   /**
    * Ann holds the first post, used to hold the second and will hold the first seat. Ben's
    * appointment was a mistake.
    */
-  private static List<Entry> journal(Framework framework) {
-    List<Entry> journal = new ArrayList<>();
+  private static List<JournalEntry> journal(Framework framework) {
+    List<JournalEntry> journal = new ArrayList<>();
     List<String> posts = List.copyOf(framework.posts().keySet());
     add(journal, framework, named(ANN, NAME));
     add(journal, framework, named(BEN, "Ben Field"));
@@ -108,40 +108,41 @@ class PeoplePagesTest {
         .findFirst();
   }
 
-  private static Happening named(PersonId person, String name) {
+  private static JournalEvent named(PersonId person, String name) {
     return new PersonNamed(person, Map.of(PersonNamed.NAME, new Value.Text(name)));
   }
 
-  private static Happening post(String id, PersonId person, String post, LocalDate from) {
+  private static JournalEvent post(String id, PersonId person, String post, LocalDate from) {
     return appointed(id, person, new HoldsPost(post), from);
   }
 
-  private static Happening appointed(String id, PersonId person, Holding what, LocalDate from) {
+  private static JournalEvent appointed(String id, PersonId person, Holding what, LocalDate from) {
     return new Appointed(id, person, "agency-1", what, from, Optional.empty(), Map.of());
   }
 
-  private static void add(List<Entry> journal, Framework framework, Happening what) {
-    Stamp stamp =
-        new Stamp(
-            new At(Scenes.NOW),
-            Scenes.NOW,
+  private static void add(List<JournalEntry> journal, Framework framework, JournalEvent event) {
+    EntryMetadata stamp =
+        new EntryMetadata(
+            new AtInstant(CasePageFixture.NOW),
+            CasePageFixture.NOW,
             new Actor(ANN, "Manager"),
-            Basis.ACT,
+            EntryBasis.ACT,
             framework.version(),
             1);
     journal.add(
-        new Entry(Subject.ofPartnership("p"), journal.size() + 1L, stamp, what, Verdict.plain()));
+        new JournalEntry(
+            JournalSubject.ofPartnership("p"), journal.size() + 1L, stamp, event, Verdict.plain()));
   }
 
   private static PeopleView view(Framework framework, boolean manages) {
-    Roster roster = Engine.roster(journal(framework), Scenes.NOW);
+    Roster roster = Engine.roster(journal(framework), CasePageFixture.NOW);
     return new PeopleView(
         framework,
         TODAY,
-        Scenes.NOW,
+        CasePageFixture.NOW,
         roster,
         Engine.vacancies(framework, roster.appointments(), TODAY),
-        Engine.unheld(framework, roster.appointments(), TODAY),
+        Engine.vacantPosts(framework, roster.appointments(), TODAY),
         Map.of(ANN.value(), NAME, BEN.value(), "Ben Field"),
         manages,
         manages,
@@ -151,25 +152,27 @@ class PeoplePagesTest {
   }
 
   private static String render(String template, Caller caller, Object page) {
-    return Render.page("people/" + template + ".vm", PeopleAddress.below(caller, "People"), page);
+    return TestPageRenderer.page(
+        "people/" + template + ".vm", PeopleUrls.subpage(caller, "People"), page);
   }
 
-  private static Submitted said(String... pairs) {
+  private static FormData formData(String... pairs) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     for (int i = 0; i < pairs.length; i += 2) {
       form.putSingle(pairs[i], pairs[i + 1]);
     }
-    return new Submitted(form);
+    return new FormData(form);
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void list_everybody_with_what_they_hold_held_and_are_to_hold(Scenes scenes) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void list_everybody_with_current_past_and_future_appointments(CasePageFixture scenes) {
     String html =
         render(
             "people",
             scenes.caller(),
-            PeoplePage.of(view(scenes.framework, true), LeftPart.none(), scenes.caller()));
+            PeoplePage.of(
+                view(scenes.framework, true), UncoveredWorkSection.none(), scenes.caller()));
     assertTrue(html.contains("Ann &lt;script&gt; O&#39;Hara"), html);
     assertTrue(html.contains("Since 7 March 2026"), html);
     assertTrue(html.contains("From 25 March 2026"), html);
@@ -179,12 +182,14 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void show_a_person_and_to_those_who_appoint_what_may_be_done(Scenes scenes) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_a_person_and_to_those_who_appoint_what_may_be_done(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     String html =
         render(
-            "person", scenes.caller(), PersonPage.of(ANN, view, LeftPart.none(), scenes.caller()));
+            "person",
+            scenes.caller(),
+            PersonPage.of(ANN, view, UncoveredWorkSection.none(), scenes.caller()));
     assertTrue(html.contains("/people/end/a1"), html);
     assertFalse(html.contains("/people/end/a2"), html);
     assertTrue(html.contains("They have other duties now"), html);
@@ -193,16 +198,17 @@ class PeoplePagesTest {
         render(
             "person",
             scenes.caller(),
-            PersonPage.of(ANN, view(scenes.framework, false), LeftPart.none(), scenes.caller()));
+            PersonPage.of(
+                ANN, view(scenes.framework, false), UncoveredWorkSection.none(), scenes.caller()));
     assertFalse(others.contains("/people/end/"), others);
     assertFalse(others.contains("ann/1 &lt;b&gt;"), others);
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void show_every_seat_of_a_day_with_what_is_vacant(Scenes scenes) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_every_seat_of_a_day_with_what_is_vacant(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
-    SeatsPage page = SeatsPage.of(view, scenes.caller(), Submitted.nothing(), List.of());
+    SeatsPage page = SeatsPage.of(view, scenes.caller(), FormData.empty(), List.of());
     String html = render("seats", scenes.caller(), page);
     assertTrue(html.contains("Seats on 16 March 2026"), html);
     assertEquals(
@@ -213,8 +219,8 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void tell_the_journal_newest_first_by_names(Scenes scenes) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_the_journal_newest_first_with_names(CasePageFixture scenes) {
     PeopleHistory history =
         new PeopleHistory(view(scenes.framework, true), journal(scenes.framework), List.of(), true);
     PeopleHistoryPage page = PeopleHistoryPage.of(history, scenes.caller());
@@ -229,9 +235,9 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void tell_of_a_sample_no_number_that_is_withheld(Scenes scenes) {
-    List<Entry> journal = new ArrayList<>();
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_no_withheld_number_of_a_sample(CasePageFixture scenes) {
+    List<JournalEntry> journal = new ArrayList<>();
     SampleDrawn whole =
         new SampleDrawn("s", 7, Optional.empty(), TODAY, TODAY, 3, "00ff", List.of("T-2026-0001"));
     add(journal, scenes.framework, whole.withholding(List.of()));
@@ -245,37 +251,37 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void offer_everything_that_can_be_held_and_read_it_back(Scenes scenes) {
-    Choices choices = new Choices(scenes.framework);
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void offer_every_role_and_parse_it_back(CasePageFixture scenes) {
+    AppointmentOptions choices = new AppointmentOptions(scenes.framework);
     for (var pick : choices.all()) {
       assertTrue(choices.holding(pick.value(), "agency-1").isPresent(), pick.value());
-      assertEquals(List.of(pick), choices.found(pick.value()), "by its value");
-      assertTrue(choices.found(pick.label()).size() == 1, pick.label());
-      assertTrue(choices.found(pick.label().substring(0, 2)).contains(pick), pick.label());
+      assertEquals(List.of(pick), choices.search(pick.value()), "by its value");
+      assertTrue(choices.search(pick.label()).size() == 1, pick.label());
+      assertTrue(choices.search(pick.label().substring(0, 2)).contains(pick), pick.label());
     }
-    assertEquals(List.of(), choices.found("zz"));
-    assertEquals(List.of(), choices.found(" "));
+    assertEquals(List.of(), choices.search("zz"));
+    assertEquals(List.of(), choices.search(" "));
     assertTrue(choices.holding("post:king", "agency-1").isEmpty());
     assertTrue(choices.holding("", "agency-1").isEmpty());
     assertTrue(choices.holding("seat:attic", "agency-1").isEmpty());
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void ask_what_and_when_then_what_is_to_be_declared_then_for_a_look(Scenes scenes) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void ask_for_role_and_dates_then_declarations_then_show_a_preview(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
-    AppointForm empty = new AppointForm(BEN, view, scenes.caller(), said("who", "ben"));
-    String form = render("appoint-form", scenes.caller(), empty.page(empty.wrong()));
+    AppointmentForm empty = new AppointmentForm(BEN, view, scenes.caller(), formData("who", "ben"));
+    String form = render("appoint-form", scenes.caller(), empty.page(empty.errors()));
     assertTrue(form.contains("Enter what they are to hold"), form);
     assertTrue(form.contains("Enter the first day"), form);
     for (String post : scenes.framework.posts().keySet()) {
-      AppointForm filled =
-          new AppointForm(
+      AppointmentForm filled =
+          new AppointmentForm(
               BEN,
               view,
               scenes.caller(),
-              said(
+              formData(
                   "who",
                   "ben",
                   "what",
@@ -289,10 +295,11 @@ class PeoplePagesTest {
                   "from-year",
                   "2026"));
       assertEquals(
-          scenes.framework.declared(new HoldsPost(post)).isEmpty(),
-          filled.undeclared().isEmpty(),
+          scenes.framework.requiredDeclarations(new HoldsPost(post)).isEmpty(),
+          filled.validateDeclarations().isEmpty(),
           post);
-      String asks = render("appoint-declare", scenes.caller(), filled.page(filled.undeclared()));
+      String asks =
+          render("appoint-declare", scenes.caller(), filled.page(filled.validateDeclarations()));
       assertTrue(asks.contains("post:" + post), asks);
       String check = render("appoint-check", scenes.caller(), filled.page(List.of()));
       assertTrue(check.contains("1 April 2026"), check);
@@ -300,35 +307,40 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void end_at_once_or_with_a_day(Scenes scenes) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void end_at_once_or_with_a_day(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     var held = view.roster().appointment("a1").orElseThrow();
-    EndForm empty = new EndForm(held, view, scenes.caller(), Submitted.nothing());
-    assertEquals(2, empty.wrong().size());
+    EndAppointmentForm empty =
+        new EndAppointmentForm(held, view, scenes.caller(), FormData.empty());
+    assertEquals(2, empty.errors().size());
     assertTrue(
-        render("end-form", scenes.caller(), empty.page(LeftPart.none(), empty.wrong()))
+        render("end-form", scenes.caller(), empty.page(UncoveredWorkSection.none(), empty.errors()))
             .contains("Choose when"));
-    EndForm now = new EndForm(held, view, scenes.caller(), said("when", "now", "because", "left"));
-    assertEquals(List.of(), now.wrong());
+    EndAppointmentForm now =
+        new EndAppointmentForm(
+            held, view, scenes.caller(), formData("when", "now", "because", "left"));
+    assertEquals(List.of(), now.errors());
     assertEquals(Optional.empty(), now.command().until());
-    Lists.WorkRow due =
-        new Lists.WorkRow("T-7", "Case T-7", "Notify", "R-1", "Council", Scenes.NOW, false, false);
-    LeftPart left =
-        LeftPart.of(new Lists.Left(List.of("Nobody is <b>."), List.of(due)), scenes.caller());
+    ListRows.WorkRow due =
+        new ListRows.WorkRow(
+            "T-7", "Case T-7", "Notify", "R-1", "Council", CasePageFixture.NOW, false, false);
+    UncoveredWorkSection left =
+        UncoveredWorkSection.of(
+            new ListRows.LeftVacant(List.of("Nobody is <b>."), List.of(due)), scenes.caller());
     String check = render("end-check", scenes.caller(), now.page(left, List.of()));
     assertTrue(check.contains("Now, at once"), check);
     assertTrue(check.contains("Nobody is &lt;b&gt;."), check);
     assertTrue(check.contains("/cases/T-7\">Notify</a>"), check);
     assertFalse(
-        render("end-check", scenes.caller(), now.page(LeftPart.none(), List.of()))
+        render("end-check", scenes.caller(), now.page(UncoveredWorkSection.none(), List.of()))
             .contains("Then nobody is left"));
-    EndForm day =
-        new EndForm(
+    EndAppointmentForm day =
+        new EndAppointmentForm(
             held,
             view,
             scenes.caller(),
-            said(
+            formData(
                 "when",
                 "day",
                 "because",
@@ -352,55 +364,56 @@ class PeoplePagesTest {
 
   @Test
   void add_a_person_once_and_rename_them_after() {
-    Scenes scenes = Scenes.all().findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
     PeopleView view = view(scenes.framework, true);
-    NameForm twice =
-        new NameForm(view, scenes.caller(), said("who", "ben", "name", "Ben", "adding", "yes"));
-    assertEquals("This is already known here, as Ben Field", twice.wrong().get(0).reason().says());
-    NameForm rename = new NameForm(view, scenes.caller(), said("who", "ben"));
+    PersonNameForm twice =
+        new PersonNameForm(
+            view, scenes.caller(), formData("who", "ben", "name", "Ben", "adding", "yes"));
+    assertEquals("This is already known here, as Ben Field", twice.errors().get(0).reason().says());
+    PersonNameForm rename = new PersonNameForm(view, scenes.caller(), formData("who", "ben"));
     String html = render("name-form", scenes.caller(), rename.page(List.of()));
     assertTrue(html.contains("Change name or address of Ben Field"), html);
     assertTrue(html.contains("value=\"Ben Field\""), html);
-    NameForm add = new NameForm(view, scenes.caller(), said());
+    PersonNameForm add = new PersonNameForm(view, scenes.caller(), formData());
     assertTrue(
-        render("name-form", scenes.caller(), add.page(add.wrong())).contains("Enter the person"));
+        render("name-form", scenes.caller(), add.page(add.errors())).contains("Enter the person"));
     assertTrue(
         render("name-check", scenes.caller(), rename.page(List.of())).contains("Name until now"));
-    NameForm reached =
-        new NameForm(
+    PersonNameForm reached =
+        new PersonNameForm(
             view,
             scenes.caller(),
-            said("who", "ben", "name", "Ben", "address", "Ben Field, ben@example.org"));
+            formData("who", "ben", "name", "Ben", "address", "Ben Field, ben@example.org"));
     assertEquals(
         "Enter an email address in the correct format, like name@example.org",
-        reached.wrong().get(0).reason().says());
+        reached.errors().get(0).reason().says());
     assertEquals(
         Optional.of("ben@example.org"),
-        new NameForm(
+        new PersonNameForm(
                 view,
                 scenes.caller(),
-                said("who", "ben", "name", "Ben", "address", "ben@example.org"))
+                formData("who", "ben", "name", "Ben", "address", "ben@example.org"))
             .command()
             .address());
   }
 
   @Test
-  void put_a_reason_at_the_field_it_speaks_of() {
-    Scenes scenes = Scenes.all().findFirst().orElseThrow();
+  void show_a_reason_at_the_field_it_concerns() {
+    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
     PeopleView view = view(scenes.framework, true);
-    AppointForm form = new AppointForm(BEN, view, scenes.caller(), said("who", "ben"));
-    FieldError seat = form.wrong(Reason.integrity("seat", "It is full."));
+    AppointmentForm form = new AppointmentForm(BEN, view, scenes.caller(), formData("who", "ben"));
+    FieldError seat = form.errors(Reason.integrity("seat", "It is full."));
     assertEquals("what", seat.control());
-    assertEquals("from", form.wrong(Reason.integrity("from", "No version.")).control());
-    assertEquals("", form.wrong(Reason.authority("Nobody appoints themself.")).control());
-    assertEquals("who", NameForm.wrong(Reason.input("person", "No spaces.")).control());
+    assertEquals("from", form.errors(Reason.integrity("from", "No version.")).control());
+    assertEquals("", form.errors(Reason.authority("Nobody appoints themself.")).control());
+    assertEquals("who", PersonNameForm.errors(Reason.input("person", "No spaces.")).control());
   }
 
   @Test
   void withdraw_an_entry_with_what_was_wrong() {
-    Scenes scenes = Scenes.all().findFirst().orElseThrow();
-    WithdrawPage page =
-        new WithdrawPage(
+    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
+    WithdrawAppointmentPage page =
+        new WithdrawAppointmentPage(
             "Ben appointed: Post",
             "Entry 3",
             false,

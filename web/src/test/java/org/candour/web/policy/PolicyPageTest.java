@@ -16,14 +16,14 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.config.Catalogue;
+import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReader;
-import org.candour.config.Posted;
+import org.candour.config.UploadContext;
 import org.candour.config.plain.PlainPolicy;
 import org.candour.framework.Framework;
 import org.candour.tenancy.PartnershipId;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.policy.PolicyPage.WarningView;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
@@ -39,7 +39,7 @@ class PolicyPageTest {
   private static final Pattern HERE = Pattern.compile(" href=\"#([^\"]+)\"");
 
   static Stream<Framework> frameworks() {
-    return Catalogue.all().values().stream();
+    return BundledFrameworks.all().values().stream();
   }
 
   private static String page(Framework framework) {
@@ -47,20 +47,22 @@ class PolicyPageTest {
   }
 
   private static String page(Framework framework, String next) {
-    Scenes scene =
-        Scenes.all().filter(s -> s.framework.equals(framework)).findFirst().orElseThrow();
-    return Render.page(
+    CasePageFixture scene =
+        CasePageFixture.all().filter(s -> s.framework.equals(framework)).findFirst().orElseThrow();
+    return TestPageRenderer.page(
         "policy/policy.vm",
         Page.of(scene.caller(), MenuSection.POLICY, PolicyPage.TITLE),
         PolicyPage.of(PlainPolicy.of(framework), next, WARNINGS));
   }
 
   private static final List<WarningView> WARNINGS =
-      Catalogue.partnerships().stream().flatMap(p -> warnings(p).stream()).toList();
+      BundledFrameworks.partnerships().stream()
+          .flatMap(partnership -> warnings(partnership).stream())
+          .toList();
 
-  private static List<WarningView> warnings(PartnershipId p) {
-    byte[] text = Catalogue.text(p);
-    Posted posted = Posted.to(p, LocalDate.of(2099, 1, 1));
+  private static List<WarningView> warnings(PartnershipId partnership) {
+    byte[] text = BundledFrameworks.text(partnership);
+    UploadContext posted = UploadContext.to(partnership, LocalDate.of(2099, 1, 1));
     return WarningView.all(
         new String(text, StandardCharsets.UTF_8),
         new FrameworkReader().read(text, posted).warnings());
@@ -68,7 +70,7 @@ class PolicyPageTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
-  void says_what_the_checker_would_have_looked_at(Framework framework) {
+  void shows_the_validation_warnings(Framework framework) {
     assertFalse(WARNINGS.isEmpty());
     String html = page(framework);
     assertTrue(html.contains("To look at in your document"));
@@ -96,7 +98,7 @@ class PolicyPageTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
-  void has_a_place_for_every_rule_and_leads_nowhere_else(Framework framework) {
+  void has_an_anchor_for_every_rule_and_no_dangling_links(Framework framework) {
     String html = page(framework);
     Set<String> ids = found(ID, html);
     framework.rules().keySet().forEach(id -> assertTrue(ids.contains(RuleLink.anchor(id)), id));
@@ -117,8 +119,7 @@ class PolicyPageTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
-  void shows_the_words_the_place_and_the_level_of_every_rule(Framework framework)
-      throws IOException {
+  void shows_the_text_source_and_level_of_every_rule(Framework framework) throws IOException {
     String html = page(framework).replace("&#39;", "'").replace("&quot;", "\"");
     Files.writeString(
         Path.of("target", "policy-" + framework.partnership().value() + ".html"), html);
@@ -135,7 +136,7 @@ class PolicyPageTest {
 
   @Test
   void leads_to_a_rule_from_where_it_is_shown() {
-    Scenes scene = Scenes.all().findFirst().orElseThrow();
+    CasePageFixture scene = CasePageFixture.all().findFirst().orElseThrow();
     Page page = Page.of(scene.caller(), MenuSection.CASES, "Case");
     assertTrue(page.policy().startsWith("/p/"), page.policy());
     assertFalse(Page.plain("Problem").policy().startsWith("/"));

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.request.PolicyTextService;
 import org.candour.casework.store.policy.DraftRow;
 import org.candour.casework.store.policy.PolicyText;
 import org.candour.casework.store.policy.RevisionRow;
-import org.candour.config.Catalogue;
-import org.candour.config.published.PublishedPolicies;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.published.YamlPolicyTexts;
 import org.candour.tenancy.PersonId;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
@@ -32,7 +32,8 @@ class UndoPageTest {
 
   /** Returns the policy text with a different limit for each revision. */
   private static PolicyText text(int revision) {
-    String first = new String(Catalogue.text(Catalogue.example()), StandardCharsets.UTF_8);
+    String first =
+        new String(BundledFrameworks.text(BundledFrameworks.example()), StandardCharsets.UTF_8);
     assertTrue(first.contains("within: 30 days"));
     return new PolicyText(first.replace("within: 30 days", "within: 3" + revision + " days"), "");
   }
@@ -43,14 +44,17 @@ class UndoPageTest {
 
   private static String html(UndoPage page) {
     Page frame =
-        Page.of(Scenes.all().findFirst().orElseThrow().caller(), MenuSection.POLICY, page.title());
-    return Render.page("policy/undo.vm", frame, page);
+        Page.of(
+            CasePageFixture.all().findFirst().orElseThrow().caller(),
+            MenuSection.POLICY,
+            page.title());
+    return TestPageRenderer.page("policy/undo.vm", frame, page);
   }
 
   @Test
-  void is_undone_with_what_was_changed_since_or_stays() {
-    PolicyTexts.Merged merged =
-        new PublishedPolicies().merge(text(2).text(), text(4).text(), text(1).text());
+  void is_undone_together_with_the_later_changes_or_not_at_all() {
+    PolicyTextService.Merged merged =
+        new YamlPolicyTexts().merge(text(2).text(), text(4).text(), text(1).text());
     DraftView now =
         new DraftView(
             new DraftRow("01jgaaaaaa", "Changes", 1, DraftRow.State.OPEN, 4),
@@ -61,7 +65,7 @@ class UndoPageTest {
             Optional.empty(),
             List.of(),
             merged.clashes());
-    UndoPage page = UndoPage.since(now, 2, ANN, "/p/f/policy/draft", UndoPageTest::text);
+    UndoPage page = UndoPage.conflict(now, 2, ANN, "/p/f/policy/draft", UndoPageTest::text);
     assertEquals(
         List.of(
             "Ben Ali changed the same again on 14 January 2026 at 10am.",
@@ -77,7 +81,7 @@ class UndoPageTest {
 
   @Test
   void is_not_offered_again_where_nothing_is_left_of_it() {
-    String html = html(UndoPage.against("There is nothing to undo", List.of("It is gone."), "/d"));
+    String html = html(UndoPage.refused("There is nothing to undo", List.of("It is gone."), "/d"));
     assertTrue(html.contains("It is gone."), html);
     assertFalse(html.contains("<button type=\"submit\" class=\"govuk-button\""), html);
   }

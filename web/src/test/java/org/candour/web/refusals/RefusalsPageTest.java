@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.record.Refused;
-import org.candour.casework.request.Lists;
+import org.candour.casework.record.RefusedCommandView;
+import org.candour.casework.request.ListRows;
 import org.candour.rule.Rule;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
@@ -17,21 +17,21 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The refusal log page")
 class RefusalsPageTest {
-  private static final Scenes SCENES = Scenes.all().findFirst().orElseThrow();
+  private static final CasePageFixture SCENES = CasePageFixture.all().findFirst().orElseThrow();
   private static final Rule RULE = SCENES.framework.rules().values().iterator().next();
 
-  private static String page(Refused... all) {
-    Lists.Page<Refused> page = new Lists.Page<>(List.of(all), 1, 25, 30);
-    return Render.page(
+  private static String page(RefusedCommandView... all) {
+    ListRows.Page<RefusedCommandView> page = new ListRows.Page<>(List.of(all), 1, 25, 30);
+    return TestPageRenderer.page(
         "refusals/refusals.vm",
         Page.of(SCENES.caller(), MenuSection.SCRUTINY, "What was refused"),
         RefusalsPage.of(page, SCENES.caller()));
   }
 
-  private static Refused refused(
-      Optional<String> reference, boolean stale, Refused.Broken... rules) {
-    return new Refused(
-        Scenes.NOW,
+  private static RefusedCommandView refused(
+      Optional<String> reference, boolean stale, RefusedCommandView.ViolatedRule... rules) {
+    return new RefusedCommandView(
+        CasePageFixture.NOW,
         "Ann <b> Hughes",
         "Decide",
         "Record a decision",
@@ -45,7 +45,11 @@ class RefusalsPageTest {
   void leads_to_the_case_and_to_each_rule_in_the_policy() {
     String id = RULE.id().value();
     String html =
-        page(refused(Optional.of("T-1"), false, new Refused.Broken(id, Optional.of(RULE), true)));
+        page(
+            refused(
+                Optional.of("T-1"),
+                false,
+                new RefusedCommandView.ViolatedRule(id, Optional.of(RULE), true)));
     assertTrue(html.contains("Ann &lt;b&gt; Hughes"), html);
     assertTrue(html.contains("/cases/T-1\">Case T-1</a>"), html);
     assertTrue(html.contains("/policy#rule-" + id), html);
@@ -56,7 +60,11 @@ class RefusalsPageTest {
   void says_what_a_rule_said_that_the_policy_no_longer_has() {
     String id = RULE.id().value();
     String html =
-        page(refused(Optional.empty(), false, new Refused.Broken(id, Optional.of(RULE), false)));
+        page(
+            refused(
+                Optional.empty(),
+                false,
+                new RefusedCommandView.ViolatedRule(id, Optional.of(RULE), false)));
     assertTrue(html.contains("Rule " + id + " of an earlier policy."), html);
     assertFalse(html.contains("#rule-" + id), html);
     assertFalse(html.contains("/cases/"), html);

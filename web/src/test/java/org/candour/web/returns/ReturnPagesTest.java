@@ -13,23 +13,23 @@ import java.util.stream.Stream;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.files.FileView;
-import org.candour.casework.returns.ReturnAt;
+import org.candour.casework.returns.ReturnLocator;
 import org.candour.casework.returns.ReturnView;
 import org.candour.casework.returns.ReturnView.Saved;
 import org.candour.criteria.Value;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
-import org.candour.form.Ask;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
 import org.candour.form.FieldKind;
+import org.candour.form.PathwayQuestion;
 import org.candour.journal.AttachedFile;
-import org.candour.journal.Entry;
+import org.candour.journal.JournalEntry;
 import org.candour.pathway.Owner;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Shown;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FieldFingerprints;
+import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,17 +38,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The pages of what agencies are asked")
 class ReturnPagesTest {
 
-  private static Optional<StepStanding> step(CaseView view) {
+  private static Optional<StepStatus> step(CaseView view) {
     return view.assessment().reviews().get(0).steps().stream()
         .filter(step -> step.step().owner() instanceof Owner.ByAgency)
         .findFirst();
   }
 
   private static ReturnView of(CaseView view, Saved... saved) {
-    StepStanding step = step(view).orElseThrow();
+    StepStatus step = step(view).orElseThrow();
     return new ReturnView(
         view,
-        new ReturnAt(view.reference(), "review-1", step.step().id(), "police"),
+        new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
         "The police",
         step,
         step.step().asks(),
@@ -57,7 +57,7 @@ class ReturnPagesTest {
         Optional.empty());
   }
 
-  private static Ask narrative(ReturnView view) {
+  private static PathwayQuestion narrative(ReturnView view) {
     return view.asks().stream()
         .filter(ask -> ask.field().kind() == FieldKind.NARRATIVE)
         .findFirst()
@@ -65,32 +65,33 @@ class ReturnPagesTest {
   }
 
   private static Saved saved(String field, String text) {
-    return new Saved(field, new Value.Text(text), "Sam Field", Scenes.NOW, 2);
+    return new Saved(field, new Value.Text(text), "Sam Field", CasePageFixture.NOW, 2);
   }
 
-  private static String render(ReturnView view, Submitted said, List<FieldError> wrong) {
-    return Render.page(
+  private static String render(ReturnView view, FormData formData, List<FieldError> wrong) {
+    return TestPageRenderer.page(
         "returns/return.vm",
-        CaseHead.below(view.inCase(), "Answer").failing(!wrong.isEmpty()),
-        ReturnPage.of(view, List.of(), said, wrong, Scenes.NOW));
+        CaseHeader.subpage(view.inCase(), "Answer").failing(!wrong.isEmpty()),
+        ReturnPage.of(view, List.of(), formData, wrong, CasePageFixture.NOW));
   }
 
-  private static Submitted sent(String... fields) {
+  private static FormData formData(String... fields) {
     MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
     for (int i = 0; i < fields.length; i += 2) {
       sent.putSingle(fields[i], fields[i + 1]);
     }
-    return new Submitted(sent);
+    return new FormData(sent);
   }
 
-  static Stream<Scenes> asking() {
-    return Scenes.all().filter(its -> step(its.goOn().view()).isPresent());
+  static Stream<CasePageFixture> asking() {
+    return CasePageFixture.all()
+        .filter(casePageFixture -> step(casePageFixture.advance().view()).isPresent());
   }
 
   @ParameterizedTest
   @MethodSource("asking")
-  void have_a_form_with_room_for_what_is_known_in_every_partnership(Scenes scenes) {
-    String html = render(of(scenes.goOn().view()), Submitted.nothing(), List.of());
+  void have_a_form_with_room_for_what_is_known_in_every_partnership(CasePageFixture scenes) {
+    String html = render(of(scenes.advance().view()), FormData.empty(), List.of());
     assertTrue(html.contains("value=\"send\""), html);
     assertTrue(html.contains("Look at &lt;March&gt; first."), html);
     assertTrue(html.contains("name=\"answer-"), html);
@@ -103,66 +104,70 @@ class ReturnPagesTest {
   void show_what_a_colleague_saved_and_send_only_what_was_changed() {
     CaseView view =
         asking()
-            .map(its -> its.goOn().view())
+            .map(casePageFixture -> casePageFixture.advance().view())
             .filter(ReturnPagesTest::asks)
             .findFirst()
             .orElseThrow();
     String field = narrative(of(view)).field().id();
     ReturnView now = of(view, saved(field, "Seen twice."));
-    String html = render(now, Submitted.nothing(), List.of());
+    String html = render(now, FormData.empty(), List.of());
     assertTrue(html.contains("Seen twice.</textarea>"), html);
     assertTrue(html.contains("Last saved by Sam Field"), html);
 
     String before =
-        Shown.of(new ReturnForm(now, Submitted.nothing()).fields(), now.answers()).written();
-    Submitted same = sent("answer-" + field, "Seen twice.", "shown", before);
+        FieldFingerprints.of(new ReturnForm(now, FormData.empty()).fields(), now.answers())
+            .serialise();
+    FormData same = formData("answer-" + field, "Seen twice.", "shown", before);
     assertTrue(new ReturnForm(now, same).save().isEmpty());
-    Submitted more = sent("answer-" + field, "Seen three times.", "shown", before);
+    FormData more = formData("answer-" + field, "Seen three times.", "shown", before);
     Command.SaveReturn save = (Command.SaveReturn) new ReturnForm(now, more).save().orElseThrow();
     assertEquals(Map.of(field, new Value.Text("Seen three times.")), save.answers());
     assertEquals(Map.of(field, 2), save.seen());
   }
 
   @Test
-  void tell_who_was_quicker_and_what_they_wrote() {
+  void show_who_saved_first_and_what_they_wrote() {
     CaseView view =
         asking()
-            .map(its -> its.goOn().view())
+            .map(casePageFixture -> casePageFixture.advance().view())
             .filter(ReturnPagesTest::asks)
             .findFirst()
             .orElseThrow();
     String field = narrative(of(view)).field().id();
     ReturnView now = of(view, saved(field, "Seen twice."));
-    ReturnForm mine = new ReturnForm(now, sent("answer-" + field, "Never seen.", "shown", ""));
-    assertFalse(mine.seenAll());
-    assertTrue(mine.overtaken().get(0).reason().says().startsWith("Sam Field changed"));
-    assertTrue(render(now, mine.said(), mine.overtaken()).contains("Never seen.</textarea>"));
+    ReturnForm returnForm =
+        new ReturnForm(now, formData("answer-" + field, "Never seen.", "shown", ""));
+    assertFalse(returnForm.hasSeenLatest());
+    assertTrue(returnForm.concurrentEdits().get(0).reason().says().startsWith("Sam Field changed"));
+    assertTrue(
+        render(now, returnForm.said(), returnForm.concurrentEdits())
+            .contains("Never seen.</textarea>"));
   }
 
   @Test
-  void know_an_answer_in_which_nothing_is_written() {
+  void recognise_an_empty_answer() {
     CaseView view =
         asking()
-            .map(its -> its.goOn().view())
-            .filter(its -> new ReturnForm(of(its), Submitted.nothing()).tellsNothing())
+            .map(casePageFixture -> casePageFixture.advance().view())
+            .filter(caseView -> new ReturnForm(of(caseView), FormData.empty()).lacksContent())
             .findFirst()
             .orElseThrow();
     String field = narrative(of(view)).field().id();
-    assertTrue(new ReturnForm(of(view), sent("answer-" + field, " ")).tellsNothing());
-    assertFalse(new ReturnForm(of(view), sent("answer-" + field, "Seen.")).tellsNothing());
+    assertTrue(new ReturnForm(of(view), formData("answer-" + field, " ")).lacksContent());
+    assertFalse(new ReturnForm(of(view), formData("answer-" + field, "Seen.")).lacksContent());
   }
 
   @Test
-  void let_whoever_attached_a_file_take_it_out() {
-    CaseView view = asking().findFirst().orElseThrow().goOn().view();
+  void let_the_user_who_attached_a_file_remove_it() {
+    CaseView view = asking().findFirst().orElseThrow().advance().view();
     List<FileView> files = view.history().stream().map(entry -> file(entry.place())).toList();
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "returns/return.vm",
-            CaseHead.below(view, "Answer"),
-            ReturnPage.of(of(view), files, Submitted.nothing(), List.of(), Scenes.NOW));
+            CaseHeader.subpage(view, "Answer"),
+            ReturnPage.of(of(view), files, FormData.empty(), List.of(), CasePageFixture.NOW));
     assertTrue(html.contains("Take it out"), html);
-    for (Entry entry : view.history()) {
+    for (JournalEntry entry : view.history()) {
       assertEquals(
           entry.stamp().by().person().equals(view.caller().who().person()),
           html.contains("/history/" + entry.place() + "/correct?field=withdrawn"));
@@ -178,7 +183,7 @@ class ReturnPagesTest {
         "Notes.txt",
         "",
         "Sam Field",
-        Scenes.NOW,
+        CasePageFixture.NOW,
         FileView.State.OPENS,
         List.of());
   }
@@ -188,21 +193,22 @@ class ReturnPagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void list_whom_to_ask_and_who_has_answered(Scenes scenes) {
-    CaseView view = scenes.goOn().view();
-    ReviewStanding review = view.assessment().reviews().get(0);
-    AgenciesPage page =
-        AgenciesPage.of(
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void list_whom_to_ask_and_who_has_answered(CasePageFixture scenes) {
+    CaseView view = scenes.advance().view();
+    ReviewStatus review = view.assessment().reviews().get(0);
+    AgencyRequestPage page =
+        AgencyRequestPage.of(
             view,
             review,
-            AskedStep.of(view, review, List.of(), Map.of(), Scenes.NOW),
+            AgencyStepView.of(view, review, List.of(), Map.of(), CasePageFixture.NOW),
             List.of(),
-            Submitted.nothing(),
+            FormData.empty(),
             List.of());
-    String html = Render.page("returns/ask.vm", CaseHead.below(view, "Agencies"), page);
+    String html =
+        TestPageRenderer.page("returns/ask.vm", CaseHeader.subpage(view, "Agencies"), page);
     assertTrue(html.contains("name=\"agencies\""), html);
-    AskedStep.of(view, review, List.of(), Map.of(), Scenes.NOW).stream()
+    AgencyStepView.of(view, review, List.of(), Map.of(), CasePageFixture.NOW).stream()
         .flatMap(step -> step.rows().stream())
         .forEach(
             row -> assertTrue(row.told().endsWith("There is no record of a mail."), row.told()));

@@ -16,14 +16,14 @@ import org.candour.casework.command.Command;
 import org.candour.casework.request.Caller;
 import org.candour.casework.scrutiny.SampleView;
 import org.candour.casework.scrutiny.SampleView.Repeated;
-import org.candour.engine.scrutiny.Sample;
+import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.rule.Reason;
-import org.candour.time.Civil;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.time.LondonTime;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -33,26 +33,26 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The pages of samples for audits")
 class SamplePagesTest {
-  private static final LocalDate TODAY = Civil.dayOf(Scenes.NOW);
-  private static final String HASH = Sample.hash(List.of("T-1"));
+  private static final LocalDate TODAY = LondonTime.dayOf(CasePageFixture.NOW);
+  private static final String HASH = SampleDraw.hash(List.of("T-1"));
   private static final SamplingFrame YEAR =
       new SamplingFrame(
           LocalDate.of(2025, 1, 1), LocalDate.of(2025, 12, 31), Optional.of("rapid review"));
 
-  private static Caller caller(Scenes scenes, boolean scrutinises) {
-    Caller its = scenes.caller();
+  private static Caller caller(CasePageFixture scenes, boolean scrutinises) {
+    Caller caller = scenes.caller();
     return new Caller(
-        its.who(),
-        its.name(),
-        its.capacities(),
-        its.agencies(),
+        caller.who(),
+        caller.name(),
+        caller.capacities(),
+        caller.agencies(),
         !scrutinises,
         scrutinises,
-        its.framework());
+        caller.framework());
   }
 
-  private static Scenes scenes() {
-    return Scenes.all().findFirst().orElseThrow();
+  private static CasePageFixture scenes() {
+    return CasePageFixture.all().findFirst().orElseThrow();
   }
 
   private static SampleView.Row row(int size, int population) {
@@ -83,7 +83,7 @@ class SamplePagesTest {
             i ->
                 new SampleView.Drawn(
                     "T-" + i,
-                    new Sample("48213377", 1).number("T-" + i),
+                    new SampleDraw("48213377", 1).number("T-" + i),
                     i == 0 ? Optional.empty() : Optional.of(TODAY),
                     List.of("rapid review", "domestic <i>"),
                     i))
@@ -110,21 +110,19 @@ class SamplePagesTest {
 
   private static String page(SampleView sample) {
     Caller caller = caller(scenes(), true);
-    return Render.page(
-        "scrutiny/sample.vm",
-        ScrutinyAddress.page(caller, "Sample"),
-        SamplePage.of(sample, caller));
+    return TestPageRenderer.page(
+        "scrutiny/sample.vm", ScrutinyUrls.page(caller, "Sample"), SamplePage.of(sample, caller));
   }
 
   private static String list(SampleForm form, List<SampleView.Row> rows, List<FieldError> wrong) {
-    return Render.page(
+    return TestPageRenderer.page(
         "scrutiny/samples.vm",
-        ScrutinyAddress.page(form.caller(), "Samples"),
+        ScrutinyUrls.page(form.caller(), "Samples"),
         SamplesPage.of(rows, form, wrong));
   }
 
   private static SampleForm begun(boolean scrutinises) {
-    return new SampleForm(caller(scenes(), scrutinises), Submitted.nothing(), TODAY, true);
+    return new SampleForm(caller(scenes(), scrutinises), FormData.empty(), TODAY, true);
   }
 
   private static SampleForm sent(String... pairs) {
@@ -155,19 +153,19 @@ class SamplePagesTest {
     for (int i = 0; i < pairs.length; i += 2) {
       form.putSingle(pairs[i], pairs[i + 1]);
     }
-    return new SampleForm(caller(scenes(), true), new Submitted(form), TODAY, false);
+    return new SampleForm(caller(scenes(), true), new FormData(form), TODAY, false);
   }
 
-  private static List<String> says(SampleForm form) {
-    return form.wrong().stream().map(w -> w.control() + ": " + w.reason().says()).toList();
+  private static List<String> messages(SampleForm form) {
+    return form.errors().stream().map(w -> w.control() + ": " + w.reason().says()).toList();
   }
 
   @Nested
   class The_form {
     @ParameterizedTest
-    @MethodSource("org.candour.web.Scenes#all")
-    void offers_the_kinds_of_review_of_the_partnership(Scenes scenes) {
-      SampleForm form = new SampleForm(caller(scenes, true), Submitted.nothing(), TODAY, true);
+    @MethodSource("org.candour.web.CasePageFixture#all")
+    void offers_the_kinds_of_review_of_the_partnership(CasePageFixture scenes) {
+      SampleForm form = new SampleForm(caller(scenes, true), FormData.empty(), TODAY, true);
       List<String> kinds = form.kinds().stream().map(k -> k.value()).toList();
       assertEquals("", kinds.get(0));
       assertTrue(kinds.contains(scenes.type.concept()), kinds::toString);
@@ -175,7 +173,7 @@ class SamplePagesTest {
     }
 
     @Test
-    void offers_the_last_year_and_a_seed_that_nobody_chose() {
+    void defaults_to_the_last_year_and_a_random_seed() {
       SampleForm form = begun(true);
       assertEquals(
           "17 3 2025", form.from().day() + " " + form.from().month() + " " + form.from().year());
@@ -185,7 +183,7 @@ class SamplePagesTest {
     }
 
     @Test
-    void is_not_there_for_the_business_unit_which_sees_what_was_drawn() {
+    void is_hidden_from_the_business_unit_which_sees_what_was_drawn() {
       String html = list(begun(false), List.of(row(7, 23)), List.of());
       assertFalse(html.contains("name=\"seed\""));
       assertTrue(html.contains("Sample of 7 cases"));
@@ -195,18 +193,18 @@ class SamplePagesTest {
 
     @Test
     void lists_what_was_drawn_without_the_numbers_that_are_not_shown() {
-      String some = list(begun(false), List.of(row(7, 23), withheldRow()), List.of());
-      assertTrue(some.contains("Some figures of these samples are not shown to you"), some);
-      assertTrue(some.contains("Sample of cases<"), some);
-      assertTrue(some.contains("How many: not shown to you"), some);
+      String html = list(begun(false), List.of(row(7, 23), withheldRow()), List.of());
+      assertTrue(html.contains("Some figures of these samples are not shown to you"), html);
+      assertTrue(html.contains("Sample of cases<"), html);
+      assertTrue(html.contains("How many: not shown to you"), html);
       String all = list(begun(false), List.of(row(7, 23)), List.of());
       assertFalse(all.contains("not shown to you"), all);
     }
 
     @Test
-    void asks_for_a_draw_in_the_words_of_the_engine() {
+    void builds_the_draw_command() {
       SampleForm form = sent("concept", scenes().type.concept());
-      assertEquals(List.of(), form.wrong());
+      assertEquals(List.of(), form.errors());
       assertEquals(
           new Command.DrawSample(
               new SamplingFrame(
@@ -236,14 +234,14 @@ class SamplePagesTest {
               + " hyphens, without spaces",
         })
     void says_what_is_wrong_at_its_field(
-        String one, String its, String other, String said, String wrong) {
-      assertEquals(List.of(wrong), says(sent(one, its, other, said)));
+        String firstField, String firstValue, String other, String otherValue, String wrong) {
+      assertEquals(List.of(wrong), messages(sent(firstField, firstValue, other, otherValue)));
     }
 
     @Test
     void keeps_what_was_typed_and_shows_what_the_engine_says() {
       SampleForm form = sent("seed", "my-seed-1");
-      FieldError nothing = form.wrong(Reason.integrity("to", "There is nothing to draw from."));
+      FieldError nothing = form.errors(Reason.integrity("to", "There is nothing to draw from."));
       String html = list(form, List.of(), List.of(nothing));
       assertTrue(html.contains("value=\"my-seed-1\""));
       assertTrue(html.contains("<a href=\"#to\">There is nothing to draw from.</a>"), html);
@@ -320,7 +318,7 @@ class SamplePagesTest {
     }
 
     @Test
-    void of_one_case_speaks_of_one() {
+    void of_one_case_uses_the_singular() {
       String html = page(sample(1, 1, new Repeated(true, 1, 0, 0)));
       assertTrue(html.contains("Sample of 1 case<"));
       assertTrue(html.contains("the case with the lowest number was drawn"), html);

@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The badge of something due by the end of 14 January 2026")
 class BadgeTest {
-  private static final Instant END = Civil.endOf(LocalDate.of(2026, 1, 14));
+  private static final Instant END = LondonTime.endOf(LocalDate.of(2026, 1, 14));
 
   private static Badge on(int month, int day) {
-    return Badge.due(END, Civil.startOf(LocalDate.of(2026, month, day)).plusSeconds(36_000));
+    return Badge.due(END, LondonTime.startOf(LocalDate.of(2026, month, day)).plusSeconds(36_000));
   }
 
   @Nested
@@ -42,7 +42,7 @@ class BadgeTest {
 
     @Test
     void says_so_on_the_same_day_when_the_limit_was_an_hour() {
-      Instant noon = Civil.startOf(LocalDate.of(2026, 1, 14)).plusSeconds(43_200);
+      Instant noon = LondonTime.startOf(LocalDate.of(2026, 1, 14)).plusSeconds(43_200);
       assertEquals(
           new Badge(Badge.Look.OVER, "Overdue since today"), Badge.due(noon, noon.plusSeconds(60)));
     }

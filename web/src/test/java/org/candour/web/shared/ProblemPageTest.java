@@ -3,7 +3,7 @@ package org.candour.web.shared;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.candour.web.Render;
+import org.candour.web.TestPageRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,14 +15,14 @@ class ProblemPageTest {
   @ValueSource(ints = {400, 403, 404, 405, 409, 413, 415})
   void with_a_title_and_what_to_do(int status) {
     ProblemPage problem = ProblemPage.of(status);
-    String html = Render.page("shared/problem.vm", Page.plain(problem.title()), problem);
+    String html = TestPageRenderer.page("shared/problem.vm", Page.plain(problem.title()), problem);
     assertTrue(html.contains("<h1 class=\"govuk-heading-l\">" + problem.title()), html);
   }
 
   @Test
-  void gives_back_what_was_written_in_a_form_that_nothing_takes_any_more() {
+  void returns_the_text_of_a_form_that_can_no_longer_be_accepted() {
     ProblemPage problem = ProblemPage.gone(List.of("My <own> words"));
-    String html = Render.page("shared/problem.vm", Page.plain(problem.title()), problem);
+    String html = TestPageRenderer.page("shared/problem.vm", Page.plain(problem.title()), problem);
     assertTrue(html.contains("My &lt;own&gt; words"), html);
   }
 }

@@ -10,7 +10,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import org.candour.edge.FormParts;
+import org.candour.edge.MultipartReader;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -30,14 +30,14 @@ class RefilledFormTest {
       """;
 
   private static RefilledForm refilled(Map<String, List<String>> sent) {
-    return RefilledForm.of(PAGE, Refills.form("/p/north/a", sent));
+    return RefilledForm.of(PAGE, FormRefillFixture.form("/p/north/a", sent));
   }
 
   @Nested
   @DisplayName("shows again on its page")
   class Shown {
     @Test
-    void texts_as_they_were_written_whatever_they_hold() {
+    void texts_as_they_were_written_whatever_they_contain() {
       String page =
           refilled(Map.of("name", List.of("\"><script>"), "text", List.of("$1 \\ </textarea>\nx")))
               .page();
@@ -68,14 +68,14 @@ class RefilledFormTest {
     }
 
     @Test
-    void and_nothing_that_nobody_sees() {
+    void but_no_hidden_fields() {
       String page = refilled(Map.of("key", List.of("old"), "csrf", List.of("old"))).page();
       assertTrue(page.contains("name=\"key\" value=\"new\""), page);
       assertTrue(page.contains("name=\"csrf\" value=\"t\""), page);
     }
 
     @Test
-    void and_when_it_is_sent_says_which_one_it_was() {
+    void and_identifies_the_saved_form_when_resubmitted() {
       assertTrue(refilled(Map.of()).page().contains("action=\"/p/north/a?kept=an-id\""));
       assertTrue(refilled(Map.of()).page().contains("action=\"/sign-out\""));
     }
@@ -89,20 +89,23 @@ class RefilledFormTest {
     assertEquals(List.of("some words"), form.left());
     assertTrue(form.placed());
     assertFalse(
-        RefilledForm.of(PAGE, Refills.form("/p/north/b", Map.of("name", List.of("A b")))).placed());
+        RefilledForm.of(PAGE, FormRefillFixture.form("/p/north/b", Map.of("name", List.of("A b"))))
+            .placed());
   }
 
   @Nested
   @DisplayName("is read")
   class Read {
-    private static LateForm read(String body) throws IOException {
-      return LateForm.read(new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8)), 100)
+    private static RawPostedForm read(String body) throws IOException {
+      return RawPostedForm.read(
+              new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8)), 100)
           .orElseThrow();
     }
 
     @Test
-    void field_by_field_without_what_is_ours() throws IOException {
-      LateForm form = read("csrf=t&page-title=A+page&a=1&a=2&b=%E2%80%9Cx%E2%80%9D+%26&empty=");
+    void field_by_field_without_internal_fields() throws IOException {
+      RawPostedForm form =
+          read("csrf=t&page-title=A+page&a=1&a=2&b=%E2%80%9Cx%E2%80%9D+%26&empty=");
       assertEquals("t", form.token());
       assertEquals("A page", form.title());
       assertEquals(
@@ -111,7 +114,7 @@ class RefilledFormTest {
     }
 
     /** Builds a multipart body as a browser sends it. */
-    private static FormParts withFile(String token, String name) throws IOException {
+    private static MultipartReader withFile(String token, String name) throws IOException {
       String body =
           "--x\r\nContent-Disposition: form-data; name=\"csrf\"\r\n\r\n"
               + token
@@ -119,32 +122,35 @@ class RefilledFormTest {
               + "\r\n--x\r\nContent-Disposition: form-data; name=\"files\"; filename=\""
               + name
               + "\"\r\n\r\nSome words of it.\r\n--x--\r\n";
-      return new FormParts(new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8)), "x");
+      return new MultipartReader(
+          new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8)), "x");
     }
 
     @Test
     void with_its_files_by_their_names_alone_so_that_they_are_chosen_again() throws IOException {
-      LateForm form = LateForm.read(withFile("t", "Zoë’s notes.pdf"), "t"::equals).orElseThrow();
+      RawPostedForm form =
+          RawPostedForm.read(withFile("t", "Zoë’s notes.pdf"), "t"::equals).orElseThrow();
       assertEquals(List.of("review-1"), form.fields().get("to"));
-      assertEquals(List.of("Zoë’s notes.pdf"), form.files());
-      assertEquals(List.of(), Refilling.texts(form.fields()));
-      assertEquals(List.of(), LateForm.read(withFile("t", ""), "t"::equals).orElseThrow().files());
-      assertTrue(LateForm.read(withFile("theirs", "a.pdf"), "t"::equals).isEmpty());
+      assertEquals(List.of("Zoë’s notes.pdf"), form.fileNames());
+      assertEquals(List.of(), FormInputRestorer.freeTexts(form.fields()));
+      assertEquals(
+          List.of(), RawPostedForm.read(withFile("t", ""), "t"::equals).orElseThrow().fileNames());
+      assertTrue(RawPostedForm.read(withFile("theirs", "a.pdf"), "t"::equals).isEmpty());
     }
 
     @Test
-    void with_files_only_where_it_says_no_more_than_any_of_our_pages_asks() throws IOException {
+    void with_files_only_if_its_fields_are_within_the_limits_of_our_pages() throws IOException {
       String field = "--x\r\nContent-Disposition: form-data; name=\"a\"\r\n\r\n";
       String body = (field + "x".repeat(4_000) + "\r\n").repeat(70) + "--x--\r\n";
       InputStream sent = new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8));
-      assertTrue(LateForm.read(new FormParts(sent, "x"), token -> true).isEmpty());
+      assertTrue(RawPostedForm.read(new MultipartReader(sent, "x"), token -> true).isEmpty());
     }
 
     @Test
     void only_up_to_a_length_and_only_when_it_is_a_form() throws IOException {
       for (String body : List.of("a=" + "x".repeat(99), "a=%zz")) {
         assertTrue(
-            LateForm.read(new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8)), 100)
+            RawPostedForm.read(new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8)), 100)
                 .isEmpty());
       }
     }

@@ -8,16 +8,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.candour.edge.NotSignedIn.Why;
-import org.candour.signin.KeptForm;
+import org.candour.edge.LoginFailedException.Why;
+import org.candour.signin.SavedForm;
 import org.candour.signin.SessionLimits;
 import org.candour.signin.SessionState;
 import org.candour.signin.SessionState.Standing;
 import org.candour.tenancy.PartnershipId;
 import org.candour.tenancy.PersonId;
-import org.candour.web.Render;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.SessionNote;
+import org.candour.web.shared.SessionExpiryView;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,16 +46,18 @@ class SessionPagesTest {
   }
 
   private static String ended(String form) {
-    return Render.page(
-        "signin/ended.vm", Page.plain("Ended"), EndedPage.of(LIMITS, "/p/north/cases", form));
+    return TestPageRenderer.page(
+        "signin/ended.vm",
+        Page.plain("Ended"),
+        SessionEndedPage.of(LIMITS, "/p/north/cases", form));
   }
 
   @ParameterizedTest
   @EnumSource(Why.class)
-  void say_to_whoever_was_not_signed_in_what_to_do(Why why) {
-    FailedPage page = FailedPage.of(why);
+  void explain_what_to_do_after_a_failed_sign_in(Why why) {
+    SignInFailedPage page = SignInFailedPage.of(why);
     assertTrue(page.status() >= 400);
-    String html = Render.page("signin/failed.vm", Page.plain(page.title()), page);
+    String html = TestPageRenderer.page("signin/failed.vm", Page.plain(page.title()), page);
     assertTrue(html.contains("href=\"/sign-in\""), html);
   }
 
@@ -63,17 +65,19 @@ class SessionPagesTest {
   void say_whether_one_is_signed_out_everywhere() {
     Page frame = Page.plain("You have signed out");
     assertTrue(
-        Render.page("signin/signed-out.vm", frame, false).contains("signed out in every window"));
-    assertTrue(Render.page("signin/signed-out.vm", frame, true).contains("did not answer"));
+        TestPageRenderer.page("signin/signed-out.vm", frame, false)
+            .contains("signed out in every window"));
     assertTrue(
-        Render.page("signin/leaving.vm", frame, "https://there.example/logout?a=1&b=2")
+        TestPageRenderer.page("signin/signed-out.vm", frame, true).contains("did not answer"));
+    assertTrue(
+        TestPageRenderer.page("signin/leaving.vm", frame, "https://there.example/logout?a=1&b=2")
             .contains("href=\"https://there.example/logout?a=1&amp;b=2\""));
   }
 
   @Test
-  void offer_what_was_kept_with_the_words_and_the_way_to_its_page() {
-    KeptForm form =
-        new KeptForm(
+  void offer_a_saved_form_with_its_text_and_a_link_to_its_page() {
+    SavedForm form =
+        new SavedForm(
             new PartnershipId("north"),
             "an-id",
             NOW,
@@ -87,12 +91,12 @@ class SessionPagesTest {
                 "what", List.of("Typed"),
                 "to", List.of("review-1/panel"),
                 "page-files", List.of("Notes <1>.pdf")));
-    KeptPage page = KeptPage.of(List.of(form), "/p/north/work");
+    SavedFormsPage page = SavedFormsPage.of(List.of(form), "/p/north/work");
     assertEquals(
         "/p/north/cases/R-1/reviews/review-1/steps/panel/do?kept=an-id&option=go%20on&basis=act"
             + "&to=review-1%2Fpanel",
         page.forms().get(0).href());
-    String html = Render.page("signin/kept.vm", Page.plain("Kept"), page);
+    String html = TestPageRenderer.page("signin/kept.vm", Page.plain("Kept"), page);
     assertTrue(html.contains("Some &lt;words&gt;"), html);
     assertTrue(html.contains("<li>Notes &lt;1&gt;.pdf</li>"), html);
     assertTrue(html.contains("until 16 March 2026 at 11:30am"), html);
@@ -101,8 +105,8 @@ class SessionPagesTest {
 
   @Test
   void lead_back_to_the_part_of_a_policy_that_was_being_written() {
-    KeptForm form =
-        new KeptForm(
+    SavedForm form =
+        new SavedForm(
             new PartnershipId("north"),
             "an-id",
             NOW,
@@ -112,7 +116,7 @@ class SessionPagesTest {
             Map.of("what", List.of("policy"), "part", List.of("bodies"), "text", List.of("a: b")));
     assertEquals(
         "/p/north/policy/draft/text?kept=an-id&what=policy&part=bodies",
-        KeptPage.of(List.of(form), "/").forms().get(0).href());
+        SavedFormsPage.of(List.of(form), "/").forms().get(0).href());
   }
 
   @Test
@@ -120,7 +124,7 @@ class SessionPagesTest {
     SessionState presence =
         new SessionState(
             new PersonId("sam"), Standing.SIGNED_IN, NOW.plus(Duration.ofMinutes(30)), false);
-    SessionNote note = SessionNote.of(presence, LIMITS, NOW);
-    assertEquals(new SessionNote(true, "10:30am", 1_800, 300, false), note);
+    SessionExpiryView note = SessionExpiryView.of(presence, LIMITS, NOW);
+    assertEquals(new SessionExpiryView(true, "10:30am", 1_800, 300, false), note);
   }
 }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.candour.edge.SignIns.Person;
-import org.candour.web.Render;
+import org.candour.edge.DemoSignIns.Person;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
@@ -20,17 +20,17 @@ class SignInPageTest {
           new Person("c", "Cy", "Health", "north", "Northshire"));
 
   @Test
-  void lists_the_invented_people_by_partnership() {
+  void lists_the_demo_users_by_partnership() {
     SignInPage page = SignInPage.of(PEOPLE, "/", false);
     assertEquals(2, page.groups().size());
-    String html = Render.page("signin/sign-in.vm", Page.plain("Sign in"), page);
+    String html = TestPageRenderer.page("signin/sign-in.vm", Page.plain("Sign in"), page);
     assertTrue(html.contains("Ann O&#39;Neill"), html);
   }
 
   @Test
   void sends_people_to_the_sign_in_of_their_organisation_and_on_to_where_they_were_going() {
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "signin/sign-in.vm",
             Page.plain("Sign in"),
             SignInPage.of(List.of(), "/p/north/cases", true));
@@ -39,9 +39,9 @@ class SignInPageTest {
   }
 
   @Test
-  void says_so_when_nobody_can_sign_in_by_a_page() {
+  void says_so_when_browser_sign_in_is_unavailable() {
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "signin/sign-in.vm", Page.plain("Sign in"), SignInPage.of(List.of(), "/", false));
     assertTrue(html.contains("has not been set up"), html);
   }
@@ -51,12 +51,13 @@ class SignInPageTest {
     Page frame = Page.plain("Choose");
     List<Link> links = List.of(Link.to("Northshire", "/p/north/work"));
     assertTrue(
-        Render.page("signin/choose.vm", frame, new FrontDoorController.Choices(links, true, true))
+        TestPageRenderer.page(
+                "signin/choose.vm", frame, new HomePageController.Choices(links, true, true))
             .contains("/p/north/work"));
     assertTrue(
-        Render.page(
-                "signin/choose.vm", frame, new FrontDoorController.Choices(List.of(), false, false))
+        TestPageRenderer.page(
+                "signin/choose.vm", frame, new HomePageController.Choices(List.of(), false, false))
             .contains("hold no post"));
-    assertTrue(Render.page("signin/accessibility.vm", frame, "").contains("2.2"));
+    assertTrue(TestPageRenderer.page("signin/accessibility.vm", frame, "").contains("2.2"));
   }
 }

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.Lists;
-import org.candour.time.At;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.casework.request.ListRows;
+import org.candour.time.AtInstant;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
@@ -17,21 +17,26 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The work list")
 class WorkPageTest {
-  private final Caller caller = Scenes.all().findFirst().orElseThrow().caller();
+  private final Caller caller = CasePageFixture.all().findFirst().orElseThrow().caller();
 
-  private String render(long total, Lists.WorkRow... rows) {
-    Lists.Work work =
-        new Lists.Work(
-            new Lists.Counts(3, 1, 2),
-            new Lists.Page<>(List.of(rows), 2, 25, total),
+  private String render(long total, ListRows.WorkRow... rows) {
+    ListRows.Work work =
+        new ListRows.Work(
+            new ListRows.Counts(3, 1, 2),
+            new ListRows.Page<>(List.of(rows), 2, 25, total),
             List.of(
-                new Lists.MeetingRow("b", "Body", "m", new At(Scenes.NOW), 1, Optional.empty())),
+                new ListRows.MeetingRow(
+                    "b", "Body", "m", new AtInstant(CasePageFixture.NOW), 1, Optional.empty())),
             List.of(),
             List.of());
-    return Render.page(
+    return TestPageRenderer.page(
         "work/work.vm",
         Page.of(caller, MenuSection.WORK, "Work"),
-        WorkPage.of(work, caller, new Lists.Wanted(true, Lists.Wanted.Due.ALL), Scenes.NOW));
+        WorkPage.of(
+            work,
+            caller,
+            new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
+            CasePageFixture.NOW));
   }
 
   @Test
@@ -39,13 +44,13 @@ class WorkPageTest {
     String html =
         render(
             300,
-            new Lists.WorkRow(
+            new ListRows.WorkRow(
                 "T-1",
                 "Case T-1",
                 "Notify",
                 "R-1",
                 "Council",
-                Scenes.NOW.minusSeconds(200_000),
+                CasePageFixture.NOW.minusSeconds(200_000),
                 true,
                 true));
     assertTrue(html.contains("app-due--over"), html);
@@ -66,34 +71,34 @@ class WorkPageTest {
     assertFalse(html.contains(" in case "), html);
   }
 
-  private static Lists.WorkRow outside(String name, Optional<String> duty) {
-    return new Lists.WorkRow(
+  private static ListRows.WorkRow outside(String name, Optional<String> duty) {
+    return new ListRows.WorkRow(
         "",
         "Board",
         name,
         "R-3",
         "Scrutineer",
-        Scenes.NOW.plusSeconds(200_000),
+        CasePageFixture.NOW.plusSeconds(200_000),
         false,
         true,
-        Optional.of(new Lists.Outside("board", duty)),
+        Optional.of(new ListRows.Outside("board", duty)),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
 
   @Test
-  void never_calls_an_aim_overdue() {
+  void never_shows_a_target_as_overdue() {
     String html =
         render(
             300,
-            new Lists.WorkRow(
+            new ListRows.WorkRow(
                 "T-1",
                 "Case T-1",
                 "Report",
                 "R-2",
                 "Council",
-                Scenes.NOW.minusSeconds(200_000),
+                CasePageFixture.NOW.minusSeconds(200_000),
                 false,
                 true));
     assertTrue(html.contains("Target passed by 2 days"), html);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.candour.engine.actions.ActionStanding.State;
+import org.candour.engine.actions.ActionStatus.State;
 
 /**
  * Criteria for listing actions. An empty criterion is not applied.
@@ -36,11 +36,11 @@ public record ActionFilter(
     return all().in(State::isOpen);
   }
 
-  public ActionFilter in(Predicate<State> which) {
+  public ActionFilter in(Predicate<State> condition) {
     return new ActionFilter(
         agency,
         type,
-        Arrays.stream(State.values()).filter(which).collect(Collectors.toSet()),
+        Arrays.stream(State.values()).filter(condition).collect(Collectors.toSet()),
         before,
         theirs);
   }
@@ -50,7 +50,7 @@ public record ActionFilter(
   }
 
   /** Returns a copy restricted to actions assigned to the caller. */
-  public ActionFilter ofTheirs() {
+  public ActionFilter assignedToCaller() {
     return new ActionFilter(agency, type, states, before, true);
   }
 }

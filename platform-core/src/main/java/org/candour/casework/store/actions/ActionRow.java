@@ -2,7 +2,7 @@ package org.candour.casework.store.actions;
 
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.engine.actions.ActionStanding.State;
+import org.candour.engine.actions.ActionStatus.State;
 import org.candour.tenancy.PersonId;
 
 /**

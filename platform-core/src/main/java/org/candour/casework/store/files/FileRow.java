@@ -1,7 +1,7 @@
 package org.candour.casework.store.files;
 
 import java.util.Optional;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 
 /**
  * The storage metadata of a file. Its type and name are in the entry that attached it.
@@ -11,7 +11,12 @@ import org.candour.proof.Octets;
  * @param outside whether its chunks are in a store outside the database
  */
 public record FileRow(
-    String id, Optional<Long> place, Optional<Octets> key, int pieces, boolean outside, Scan scan) {
+    String id,
+    Optional<Long> place,
+    Optional<ByteString> key,
+    int pieces,
+    boolean outside,
+    Scan scan) {
 
   /** The virus scan status. */
   public enum Scan {

@@ -71,7 +71,7 @@ public record OutboxRow(
   }
 
   /** Returns a copy that is sent as its own email, without batching. */
-  public OutboxRow alone(Instant from) {
+  public OutboxRow unbatched(Instant from) {
     return new OutboxRow(
         id,
         person,
@@ -90,7 +90,7 @@ public record OutboxRow(
   }
 
   /** Returns a copy that is delivered to a webhook, immediately and without batching. */
-  public OutboxRow toProgram(String its) {
+  public OutboxRow toWebhook(String webhookId) {
     return new OutboxRow(
         id,
         person,
@@ -105,11 +105,11 @@ public record OutboxRow(
         why,
         nextAt,
         endedAt,
-        its);
+        webhookId);
   }
 
   /** Returns a copy assigned to this email, with one more attempt counted. */
-  public OutboxRow tried(String its) {
+  public OutboxRow withAttempt(String mailId) {
     return new OutboxRow(
         id,
         person,
@@ -118,7 +118,7 @@ public record OutboxRow(
         about,
         occurrence,
         putAt,
-        its,
+        mailId,
         tries + 1,
         state,
         why,

@@ -1,7 +1,7 @@
 package org.candour.casework.store.minutes;
 
 import java.time.Instant;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -17,10 +17,10 @@ public record MinutesTextRow(
     int number,
     PersonId person,
     Instant at,
-    Octets content) {
+    ByteString content) {
 
   /** The next revision, with another text. */
-  public MinutesTextRow revised(Octets text) {
+  public MinutesTextRow revised(ByteString text) {
     return new MinutesTextRow(body, meeting, part, number + 1, person, at, text);
   }
 }

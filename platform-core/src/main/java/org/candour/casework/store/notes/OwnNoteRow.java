@@ -3,7 +3,7 @@ package org.candour.casework.store.notes;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -19,16 +19,16 @@ public record OwnNoteRow(
     PersonId person,
     String about,
     Instant at,
-    Octets content,
+    ByteString content,
     Optional<LocalDate> by,
     boolean done) {
   /** Creates a note that is not a task. */
-  public OwnNoteRow(String subject, PersonId person, String about, Instant at, Octets content) {
+  public OwnNoteRow(String subject, PersonId person, String about, Instant at, ByteString content) {
     this(subject, person, about, at, content, Optional.empty(), false);
   }
 
   /** The same note with another text. */
-  public OwnNoteRow withContent(Octets text) {
+  public OwnNoteRow withContent(ByteString text) {
     return new OwnNoteRow(subject, person, about, at, text, by, done);
   }
 }

@@ -2,7 +2,7 @@ package org.candour.casework.store.opening;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 
 /**
  * The invitation link for a partnership's first business unit user.
@@ -12,7 +12,7 @@ import org.candour.proof.Octets;
  * @param taken when the invitation was accepted
  */
 public record InvitationRow(
-    Octets secret,
+    ByteString secret,
     String name,
     String agency,
     String post,

@@ -1,7 +1,7 @@
 package org.candour.casework.store.opening;
 
 import java.time.Instant;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -12,4 +12,4 @@ import org.candour.tenancy.PersonId;
  * @param place the sequence number of the invitation entry in the partnership's journal
  */
 public record PersonLinkRow(
-    Octets secret, PersonId person, long place, Instant made, Instant until) {}
+    ByteString secret, PersonId person, long place, Instant made, Instant until) {}

@@ -10,4 +10,8 @@ import org.candour.tenancy.PartnershipId;
  * @param closed whether it can no longer be entered
  */
 public record SandboxRow(
-    PartnershipId sandbox, PartnershipId whose, int number, GoesBy goesBy, boolean closed) {}
+    PartnershipId sandbox,
+    PartnershipId whose,
+    int number,
+    SandboxPolicyRef goesBy,
+    boolean closed) {}

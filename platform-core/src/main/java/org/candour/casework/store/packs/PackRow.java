@@ -2,7 +2,7 @@ package org.candour.casework.store.packs;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PersonId;
 
 /**
@@ -20,4 +20,4 @@ public record PackRow(
     int number,
     PersonId person,
     Instant made,
-    Optional<Octets> laid) {}
+    Optional<ByteString> laid) {}

@@ -20,17 +20,17 @@ public record DraftRow(String id, String title, int basedOn, State state, int re
     PUBLISHED
   }
 
-  public DraftRow in(State other) {
+  public DraftRow withState(State other) {
     return new DraftRow(id, title, basedOn, other, revision);
   }
 
   /** Returns a copy with the next revision number. */
-  public DraftRow next() {
+  public DraftRow nextRevision() {
     return new DraftRow(id, title, basedOn, state, revision + 1);
   }
 
   /** Returns a copy based on another version. */
-  public DraftRow on(int version) {
+  public DraftRow rebasedOn(int version) {
     return new DraftRow(id, title, version, state, revision);
   }
 }

@@ -19,18 +19,18 @@ import java.util.List;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.request.Caller;
-import org.candour.edge.AtMost;
-import org.candour.web.cases.CaseHead;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.FormStage;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /**
  * Corrects one entry of a case in three stages: choose what was wrong, enter the new value, and
@@ -41,8 +41,8 @@ import org.candour.web.shared.SentForm;
 @RequestScoped
 public class CorrectionController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -60,54 +60,60 @@ public class CorrectionController {
       @Context SecurityContext security) {
     MultivaluedMap<String, String> begun = new MultivaluedHashMap<>();
     begun.putSingle("field", field);
-    CorrectionForm form = form(security, new Submitted(begun)).filled();
-    String next = form.withdraws() ? "check" : form.chosen() ? "value" : "choose";
-    return form.chosen() || asked.isEmpty()
+    CorrectionForm form = form(security, new FormData(begun)).prefilled();
+    String next = form.withdraws() ? "check" : form.hasSelection() ? "value" : "choose";
+    return form.hasSelection() || asked.isEmpty()
         ? show(200, next, form, List.of())
-        : show(422, next, form, form.wrong());
+        : show(422, next, form, form.errors());
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Submitted said = new Submitted(sent);
-    CorrectionForm form = form(security, said);
+    FormData formData = new FormData(sent);
+    CorrectionForm form = form(security, formData);
     Caller caller = form.view().caller();
-    List<FieldError> wrong = form.wrong();
-    FormStage at = FormStage.of(said, wrong);
+    List<FieldError> wrong = form.errors();
+    FormStage at = FormStage.of(formData, wrong);
     if (at != FormStage.SEND) {
-      String stage = at == FormStage.CHECK ? "check" : again(form);
+      String stage = at == FormStage.CHECK ? "check" : inputStage(form);
       return show(wrong.isEmpty() ? 200 : 422, stage, form, wrong);
     }
-    if (!TermsFields.restsOnWhatWasSeen(said)) {
-      String stage = form.withdraws() ? "check" : again(form);
-      return show(428, stage, form, List.of(TermsFields.unseen()));
+    if (!CommandOptionFields.hasVersionTag(formData)) {
+      String stage = form.withdraws() ? "check" : inputStage(form);
+      return show(428, stage, form, List.of(CommandOptionFields.missingVersionError()));
     }
     return OutcomePage.of(
-        casework.cases().on(caller.who(), reference, form.command(), TermsFields.terms(said)),
-        done -> Pages.goTo(CaseHead.address(caller, reference) + "/history", Done.CORRECTED),
+        casework
+            .cases()
+            .execute(
+                caller.who(), reference, form.command(), CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                CaseHeader.url(caller, reference) + "/history", FlashMessage.CORRECTED),
         (status, reasons) -> {
-          CorrectionForm now = form(security, said);
-          List<FieldError> all = reasons.stream().map(now::wrong).toList();
-          return show(status, now.withdraws() ? "check" : again(now), now, all);
+          CorrectionForm now = form(security, formData);
+          List<FieldError> all = reasons.stream().map(now::errors).toList();
+          return show(status, now.withdraws() ? "check" : inputStage(now), now, all);
         });
   }
 
-  private static String again(CorrectionForm form) {
-    return form.chosen() && !form.withdraws() ? "value" : "choose";
+  private static String inputStage(CorrectionForm form) {
+    return form.hasSelection() && !form.withdraws() ? "value" : "choose";
   }
 
   private Response show(int status, String stage, CorrectionForm form, List<FieldError> wrong) {
     return pages.show(
         status,
         "cases/corrections/" + stage + ".vm",
-        CaseHead.below(form.view(), "Correct an entry").failing(!wrong.isEmpty()),
+        CaseHeader.subpage(form.view(), "Correct an entry").failing(!wrong.isEmpty()),
         form.page(wrong));
   }
 
-  private CorrectionForm form(SecurityContext security, Submitted said) {
+  private CorrectionForm form(SecurityContext security, FormData formData) {
     CaseView view = callers.openCase(partnership, reference, security);
-    return CorrectionForm.of(view, view.caller(), place, said).orElseThrow(NotFoundException::new);
+    return CorrectionForm.of(view, view.caller(), place, formData)
+        .orElseThrow(NotFoundException::new);
   }
 }

@@ -14,40 +14,40 @@ import org.candour.casework.request.Caller;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Value;
 import org.candour.form.Field;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.Corrected;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.Corrected;
 import org.candour.rule.Reason;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
-import org.candour.web.form.Dated;
-import org.candour.web.form.DayDoubts;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.DateWarnings;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
-import org.candour.web.form.FormFilling;
-import org.candour.web.form.Line;
+import org.candour.web.form.FormData;
+import org.candour.web.form.FormPrefill;
 import org.candour.web.form.Question;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Addresses;
+import org.candour.web.shared.Urls;
 
 /** The submitted correction of one field of an entry. */
-record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Submitted said) {
+record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, FormData said) {
   private static final String VALUE = "value-";
   private static final String WHEN = "when";
 
   /** Returns the form, or empty if the entry does not exist or the caller may not correct it. */
-  static Optional<CorrectionForm> of(CaseView view, Caller caller, long place, Submitted said) {
+  static Optional<CorrectionForm> of(CaseView view, Caller caller, long place, FormData formData) {
     return view.history().stream()
         .filter(e -> e.place() == place)
         .map(e -> new CorrectableEntry(view, e))
         .filter(e -> e.mayBeCorrectedBy(caller))
-        .map(e -> new CorrectionForm(view, e, caller, said))
+        .map(e -> new CorrectionForm(view, e, caller, formData))
         .findFirst();
   }
 
-  private Entry its() {
+  private JournalEntry originalEntry() {
     return entry.entry();
   }
 
@@ -56,9 +56,11 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Subm
    * version.
    */
   private List<Field> fields() {
-    return its().what().attaches().isPresent()
+    return originalEntry().what().attachedFile().isPresent()
         ? List.of()
-        : view.words().fields(its()).stream().filter(field -> !isLong(answer(field))).toList();
+        : view.words().fields(originalEntry()).stream()
+            .filter(field -> !isLong(answer(field)))
+            .toList();
   }
 
   /**
@@ -69,67 +71,68 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Subm
     return answer.open() instanceof Value.Rows rows && rows.rows().size() > Field.MOST_EVER;
   }
 
-  private String what() {
+  private String selectedField() {
     return said.text("field");
   }
 
   private Optional<Field> field() {
-    return fields().stream().filter(f -> f.id().equals(what())).findFirst();
+    return fields().stream().filter(f -> f.id().equals(selectedField())).findFirst();
   }
 
-  private boolean happened() {
-    return what().equals(Corrected.HAPPENED);
+  private boolean correctsEventTime() {
+    return selectedField().equals(Corrected.HAPPENED);
   }
 
   boolean withdraws() {
-    return what().equals(Corrected.WITHDRAWN) && entry.mayBeWithdrawn();
+    return selectedField().equals(Corrected.WITHDRAWN) && entry.mayBeWithdrawn();
   }
 
   /** Whether the user has chosen what to correct. */
-  boolean chosen() {
-    return happened() || withdraws() || field().isPresent();
+  boolean hasSelection() {
+    return correctsEventTime() || withdraws() || field().isPresent();
   }
 
   CorrectionPage page(List<FieldError> wrong) {
-    String base = CaseHead.address(caller, view.reference());
+    String base = CaseHeader.url(caller, view.reference());
     return new CorrectionPage(
-        CaseHead.name(view),
-        view.words().title(its()),
-        "Entry " + its().place() + ", " + its().stamp().happened().words(),
-        base + Addresses.of("history", Long.toString(its().place()), "correct"),
+        CaseHeader.name(view),
+        view.words().title(originalEntry()),
+        "Entry " + originalEntry().place() + ", " + originalEntry().stamp().happened().words(),
+        base + Urls.of("history", Long.toString(originalEntry().place()), "correct"),
         base + "/history",
         picks(),
         entry.mayBeWithdrawn(),
-        what(),
-        field().map(Field::label).orElse(happened() ? "When it happened" : ""),
+        selectedField(),
+        field().map(Field::label).orElse(correctsEventTime() ? "When it happened" : ""),
         before(),
         after(),
         field().map(f -> question(f, wrong)).stream().toList(),
-        happened(),
+        correctsEventTime(),
         Question.Parts.of(WHEN, said),
-        FieldError.with(WHEN, wrong),
+        FieldError.messageFor(WHEN, wrong),
         withdraws(),
         said.carried(),
-        doubts().map(DayDoubts::asked).orElse(""),
-        TermsFields.of(said, false, view.tag(), wrong),
+        dateWarnings().map(DateWarnings::asked).orElse(""),
+        CommandOptionFields.of(said, false, view.tag(), wrong),
         ErrorSummary.of(wrong));
   }
 
   /** Returns a copy prefilled with the current answer. */
-  CorrectionForm filled() {
+  CorrectionForm prefilled() {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     field()
         .ifPresent(
             f ->
                 form.putAll(
-                    FormFilling.with(VALUE, List.of(f), entry.corrected().answers()).fields()));
+                    FormPrefill.with(VALUE, List.of(f), entry.corrected().answers()).fields()));
     form.putAll(said.fields());
-    return new CorrectionForm(view, entry, caller, new Submitted(form));
+    return new CorrectionForm(view, entry, caller, new FormData(form));
   }
 
   private List<Pick> picks() {
     List<Pick> picks = new ArrayList<>();
-    fields().forEach(f -> picks.add(pick(f.id(), f.label() + ": " + Line.words(f, answer(f)))));
+    fields()
+        .forEach(f -> picks.add(pick(f.id(), f.label() + ": " + AnswerLine.format(f, answer(f)))));
     picks.add(
         pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().happened().words()));
     if (entry.mayBeWithdrawn()) {
@@ -152,20 +155,20 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Subm
 
   private String before() {
     return field()
-        .map(f -> Line.words(f, answer(f)))
-        .orElse(happened() ? entry.corrected().happened().words() : "");
+        .map(f -> AnswerLine.format(f, answer(f)))
+        .orElse(correctsEventTime() ? entry.corrected().happened().words() : "");
   }
 
   private String after() {
-    return value().map(v -> field().map(f -> Line.words(f, v)).orElse(v.words())).orElse("");
+    return value().map(v -> field().map(f -> AnswerLine.format(f, v)).orElse(v.words())).orElse("");
   }
 
   private Optional<Value> value() {
     if (withdraws()) {
       return Optional.of(new Value.YesNo(true));
     }
-    return happened()
-        ? Dated.read(WHEN, said).when().map(Value.Moment::new)
+    return correctsEventTime()
+        ? DateInput.read(WHEN, said).when().map(Value.Moment::new)
         : field().flatMap(f -> Optional.ofNullable(answers(f).values().get(f.id())));
   }
 
@@ -173,61 +176,62 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Subm
     return FormAnswers.read(VALUE, List.of(field), said);
   }
 
-  List<FieldError> wrong() {
-    if (!chosen()) {
+  List<FieldError> errors() {
+    if (!hasSelection()) {
       return List.of(FieldError.input("field", "Choose what was wrong"));
     }
-    List<FieldError> wrong = new ArrayList<>(TermsFields.wrong(said));
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(said));
     field().ifPresent(f -> wrong.addAll(answers(f).wrong()));
-    if (happened()) {
-      Dated.read(WHEN, said)
+    if (correctsEventTime()) {
+      DateInput.read(WHEN, said)
           .wrong()
           .ifPresent(w -> wrong.add(FieldError.input(WHEN, "When it happened " + w)));
     }
     if (wrong.isEmpty() && value().isEmpty()) {
       wrong.add(FieldError.input(control(), "Enter what it should be"));
-    } else if (wrong.isEmpty() && same()) {
+    } else if (wrong.isEmpty() && isUnchanged()) {
       wrong.add(FieldError.input(control(), "This is what stands now. Enter what it should be"));
     }
     if (wrong.isEmpty()) {
-      doubts().ifPresent(days -> wrong.addAll(days.wrong()));
+      dateWarnings().ifPresent(days -> wrong.addAll(days.wrong()));
     }
     return wrong;
   }
 
   /** Returns the date warnings, if this entry is still the source of the fact's current value. */
-  private Optional<DayDoubts> doubts() {
+  private Optional<DateWarnings> dateWarnings() {
     Facts facts = view.assessment().facts();
     return field()
         .filter(f -> view.framework().facts().containsKey(f.id()))
         .filter(f -> facts.of(f.id()).equals(answer(f).open()))
         .flatMap(f -> value())
         .map(
-            its -> {
+            value -> {
               Map<String, Value> all = new HashMap<>(facts.values());
-              all.put(what(), its);
-              return new DayDoubts(VALUE, view.framework(), new Facts(all), Set.of(what()), said);
+              all.put(selectedField(), value);
+              return new DateWarnings(
+                  VALUE, view.framework(), new Facts(all), Set.of(selectedField()), said);
             });
   }
 
-  private boolean same() {
-    return happened()
+  private boolean isUnchanged() {
+    return correctsEventTime()
         ? value().flatMap(Value::moment).filter(entry.corrected().happened()::equals).isPresent()
         : field().filter(f -> value().filter(answer(f).open()::equals).isPresent()).isPresent();
   }
 
   private String control() {
-    return happened() ? WHEN : VALUE + what();
+    return correctsEventTime() ? WHEN : VALUE + selectedField();
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError wrong(Reason reason) {
+  FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
-    boolean mine = field.equals("value") || field.equals(what());
-    return FieldError.of(reason, mine && !withdraws() ? control() : "");
+    boolean concernsValue = field.equals("value") || field.equals(selectedField());
+    return FieldError.of(reason, concernsValue && !withdraws() ? control() : "");
   }
 
   Command.OnCase command() {
-    return new Command.Correct(its().place(), what(), value().orElseThrow());
+    return new Command.Correct(originalEntry().place(), selectedField(), value().orElseThrow());
   }
 }

@@ -1,10 +1,10 @@
 package org.candour.web.cases.corrections;
 
 import java.util.List;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FormData.HiddenField;
 import org.candour.web.form.Question;
-import org.candour.web.form.Submitted.Carried;
-import org.candour.web.form.TermsFields;
 
 /**
  * View model of the three stages of a correction.
@@ -31,7 +31,7 @@ public record CorrectionPage(
     Question.Parts when,
     String whenError,
     boolean withdraws,
-    List<Carried> carried,
+    List<HiddenField> carried,
     String sure,
-    TermsFields manner,
+    CommandOptionFields manner,
     ErrorSummary wrong) {}

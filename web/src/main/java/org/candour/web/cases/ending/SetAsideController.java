@@ -15,18 +15,18 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
-import org.candour.edge.AtMost;
-import org.candour.web.cases.CaseHead;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.FormStage;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /**
  * Closes a case that was opened by mistake. Asks for the reason and any case that it duplicates,
@@ -37,8 +37,8 @@ import org.candour.web.shared.SentForm;
 @RequestScoped
 public class SetAsideController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -48,51 +48,57 @@ public class SetAsideController {
 
   @GET
   public Response form(@Context SecurityContext security) {
-    return show(200, FormStage.FORM, form(security, Submitted.nothing()), List.of());
+    return show(200, FormStage.FORM, form(security, FormData.empty()), List.of());
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Submitted said = new Submitted(sent);
-    SetAsideForm form = form(security, said);
-    List<FieldError> wrong = form.wrong();
-    FormStage stage = FormStage.of(said, wrong);
+    FormData formData = new FormData(sent);
+    SetAsideForm form = form(security, formData);
+    List<FieldError> wrong = form.errors();
+    FormStage stage = FormStage.of(formData, wrong);
     if (stage != FormStage.SEND) {
       return show(wrong.isEmpty() ? 200 : 422, stage, form, wrong);
     }
-    if (!TermsFields.restsOnWhatWasSeen(said)) {
-      return show(428, FormStage.FORM, form, List.of(TermsFields.unseen()));
+    if (!CommandOptionFields.hasVersionTag(formData)) {
+      return show(428, FormStage.FORM, form, List.of(CommandOptionFields.missingVersionError()));
     }
     return OutcomePage.of(
         casework
             .cases()
-            .on(form.view().caller().who(), reference, form.command(), TermsFields.terms(said)),
-        done -> Pages.goTo(CaseHead.address(done.caller(), done.reference()), Done.RECORDED),
+            .execute(
+                form.view().caller().who(),
+                reference,
+                form.command(),
+                CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                CaseHeader.url(done.caller(), done.reference()), FlashMessage.RECORDED),
         (status, reasons) ->
             show(
                 status,
                 FormStage.FORM,
-                form(security, said),
-                reasons.stream().map(SetAsideForm::wrong).toList()));
+                form(security, formData),
+                reasons.stream().map(SetAsideForm::errors).toList()));
   }
 
   private Response show(int status, FormStage stage, SetAsideForm form, List<FieldError> wrong) {
     return pages.show(
         status,
         "cases/ending/" + stage.template() + ".vm",
-        CaseHead.below(form.view(), "Close a case that was opened by mistake")
+        CaseHeader.subpage(form.view(), "Close a case that was opened by mistake")
             .failing(!wrong.isEmpty()),
         form.page(wrong));
   }
 
   /** Builds the form. Responds with 404 to users outside the business unit. */
-  private SetAsideForm form(SecurityContext security, Submitted said) {
+  private SetAsideForm form(SecurityContext security, FormData formData) {
     CaseView view = callers.openCase(partnership, reference, security);
     if (!view.caller().runs()) {
       throw new NotFoundException();
     }
-    return new SetAsideForm(view, said);
+    return new SetAsideForm(view, formData);
   }
 }

@@ -1,10 +1,10 @@
 package org.candour.web.cases.ending;
 
 import java.util.List;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.Line;
-import org.candour.web.form.Submitted.Carried;
-import org.candour.web.form.TermsFields;
+import org.candour.web.form.FormData.HiddenField;
 
 /**
  * View model of the form and preview for closing a case that was opened by mistake.
@@ -17,7 +17,7 @@ public record SetAsidePage(
     String back,
     String instead,
     String reason,
-    List<Line> lines,
-    List<Carried> carried,
-    TermsFields manner,
+    List<AnswerLine> lines,
+    List<HiddenField> carried,
+    CommandOptionFields manner,
     ErrorSummary wrong) {}

@@ -19,22 +19,22 @@ import java.util.stream.Collectors;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.request.Caller;
-import org.candour.edge.AtMost;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 import org.candour.pathway.ReviewType;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.FormStage;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.Addresses;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.Now;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 
 /** Refers an existing case for another review. Facts that are already known are not asked again. */
 @Path("p/{partnership}/cases/{reference}/reviews/open")
@@ -42,9 +42,9 @@ import org.candour.web.shared.SentForm;
 @RequestScoped
 public class AnotherReviewController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
-  @Inject Now now;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
 
   @PathParam("partnership")
   String partnership = "";
@@ -56,31 +56,31 @@ public class AnotherReviewController {
   public Response types(@Context SecurityContext security) {
     CaseView view = callers.openCase(partnership, reference, security);
     Caller caller = view.caller();
-    TypesPage page =
-        new TypesPage(
-            CaseHead.name(view),
-            CaseHead.address(caller, reference),
-            TypeLine.of(
+    ReviewTypeChoicePage page =
+        new ReviewTypeChoicePage(
+            CaseHeader.name(view),
+            CaseHeader.url(caller, reference),
+            ReviewTypeOption.of(
                 caller,
-                address(caller),
+                url(caller),
                 view.assessment().reviews().stream()
                     .map(r -> r.type().id())
                     .collect(Collectors.toSet())));
-    return pages.show("cases/referral/types.vm", CaseHead.below(view, "Open another review"), page);
+    return pages.show(
+        "cases/referral/types.vm", CaseHeader.subpage(view, "Open another review"), page);
   }
 
   @GET
   @Path("{type}")
   public Response form(@PathParam("type") String type, @Context SecurityContext security) {
     CaseView view = callers.openCase(partnership, reference, security);
-    return show(
-        200, FormStage.FORM, view.caller(), form(view, type, Submitted.nothing()), List.of());
+    return show(200, FormStage.FORM, view.caller(), form(view, type, FormData.empty()), List.of());
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
-  @Paced(Pace.REFERRAL)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  @RateLimited(RateLimit.REFERRAL)
   @Path("{type}")
   public Response send(
       @PathParam("type") String type,
@@ -88,29 +88,30 @@ public class AnotherReviewController {
       @Context SecurityContext security) {
     CaseView view = callers.openCase(partnership, reference, security);
     Caller caller = view.caller();
-    Submitted said = new Submitted(sent);
-    ReferralForm form = form(view, type, said);
-    List<FieldError> wrong = form.wrong();
-    FormStage stage = FormStage.of(said, wrong);
+    FormData formData = new FormData(sent);
+    ReferralForm form = form(view, type, formData);
+    List<FieldError> wrong = form.errors();
+    FormStage stage = FormStage.of(formData, wrong);
     if (stage != FormStage.SEND) {
-      int status = wrong.isEmpty() ? 200 : form.overtaken().isEmpty() ? 422 : 409;
+      int status = wrong.isEmpty() ? 200 : form.concurrentEdits().isEmpty() ? 422 : 409;
       return show(status, stage, caller, form, wrong);
     }
     Instant sentAt = now.instant();
     return OutcomePage.of(
         casework
             .cases()
-            .on(
+            .execute(
                 caller.who(),
                 reference,
-                form.opening(),
-                SameReferral.terms(said, reference + " " + type, sentAt)),
+                form.openReviewCommand(),
+                ReferralDeduplicator.terms(formData, reference + " " + type, sentAt)),
         done ->
-            Pages.goTo(
-                CaseHead.address(caller, reference),
-                SameReferral.done(done, type, sentAt, Done.OPENED)),
+            PageResponses.redirectTo(
+                CaseHeader.url(caller, reference),
+                ReferralDeduplicator.flashMessage(done, type, sentAt, FlashMessage.OPENED)),
         (status, reasons) ->
-            show(status, FormStage.FORM, caller, form, reasons.stream().map(form::wrong).toList()));
+            show(
+                status, FormStage.FORM, caller, form, reasons.stream().map(form::errors).toList()));
   }
 
   private Response show(
@@ -118,20 +119,20 @@ public class AnotherReviewController {
     return pages.show(
         status,
         "cases/referral/" + stage.template() + ".vm",
-        CaseHead.below(form.into().orElseThrow(), "Open: " + form.type().name())
+        CaseHeader.subpage(form.into().orElseThrow(), "Open: " + form.type().name())
             .failing(!wrong.isEmpty()),
-        form.page(address(caller), wrong));
+        form.page(url(caller), wrong));
   }
 
-  private ReferralForm form(CaseView view, String type, Submitted said) {
+  private ReferralForm form(CaseView view, String type, FormData formData) {
     ReviewType wanted = view.caller().framework().reviews().get(type);
     if (wanted == null) {
       throw new NotFoundException();
     }
-    return new ReferralForm(wanted, view.caller(), said, Optional.of(view));
+    return new ReferralForm(wanted, view.caller(), formData, Optional.of(view));
   }
 
-  private String address(Caller caller) {
-    return CaseHead.address(caller, reference) + Addresses.of("reviews", "open");
+  private String url(Caller caller) {
+    return CaseHeader.url(caller, reference) + Urls.of("reviews", "open");
   }
 }

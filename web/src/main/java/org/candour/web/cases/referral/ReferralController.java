@@ -16,26 +16,26 @@ import java.time.Instant;
 import java.util.List;
 import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
-import org.candour.edge.AtMost;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
 import org.candour.pathway.ReviewType;
-import org.candour.time.Civil;
-import org.candour.web.cases.CaseHead;
+import org.candour.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.FormStage;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.look.LooksFirst;
-import org.candour.web.shared.Addresses;
-import org.candour.web.shared.Done;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Now;
 import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 
 /**
  * Refers a new case: choose the review type, fill in the form that the framework defines, check it
@@ -46,18 +46,18 @@ import org.candour.web.shared.SentForm;
 @RequestScoped
 public class ReferralController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
-  @Inject Now now;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
 
   @GET
   public Response types(
       @PathParam("partnership") String partnership, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     return pages.show(
         "cases/referral/types.vm",
         Page.of(caller, MenuSection.REFER, "Refer a case"),
-        new TypesPage("", "", TypeLine.of(caller, address(caller))));
+        new ReviewTypeChoicePage("", "", ReviewTypeOption.of(caller, url(caller))));
   }
 
   @GET
@@ -66,25 +66,25 @@ public class ReferralController {
       @PathParam("partnership") String partnership,
       @PathParam("type") String type,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    return show(200, FormStage.FORM, caller, form(caller, type, Submitted.nothing()), List.of());
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, FormStage.FORM, caller, form(caller, type, FormData.empty()), List.of());
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
-  @Paced(Pace.REFERRAL)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  @RateLimited(RateLimit.REFERRAL)
   @Path("{type}")
   public Response send(
       @PathParam("partnership") String partnership,
       @PathParam("type") String type,
       MultivaluedMap<String, String> sent,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(sent);
-    ReferralForm form = form(caller, type, said);
-    List<FieldError> wrong = form.wrong();
-    FormStage stage = FormStage.of(said, wrong);
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    ReferralForm form = form(caller, type, formData);
+    List<FieldError> wrong = form.errors();
+    FormStage stage = FormStage.of(formData, wrong);
     if (stage != FormStage.SEND) {
       return show(wrong.isEmpty() ? 200 : 422, stage, caller, form, wrong);
     }
@@ -92,13 +92,15 @@ public class ReferralController {
     return OutcomePage.of(
         casework
             .cases()
-            .refer(caller.who(), form.command(), SameReferral.terms(said, type, sentAt)),
+            .refer(
+                caller.who(), form.command(), ReferralDeduplicator.terms(formData, type, sentAt)),
         made ->
-            Pages.goTo(
-                CaseHead.address(caller, made.reference()),
-                SameReferral.done(made, type, sentAt, Done.REFERRED)),
+            PageResponses.redirectTo(
+                CaseHeader.url(caller, made.reference()),
+                ReferralDeduplicator.flashMessage(made, type, sentAt, FlashMessage.REFERRED)),
         (status, reasons) ->
-            show(status, FormStage.FORM, caller, form, reasons.stream().map(form::wrong).toList()));
+            show(
+                status, FormStage.FORM, caller, form, reasons.stream().map(form::errors).toList()));
   }
 
   private Response show(
@@ -107,36 +109,37 @@ public class ReferralController {
         status,
         "cases/referral/" + stage.template() + ".vm",
         Page.of(caller, MenuSection.REFER, "Refer: " + form.type().name())
-            .under(Link.to("Refer a case", address(caller)))
+            .withBreadcrumbs(Link.to("Refer a case", url(caller)))
             .failing(!wrong.isEmpty()),
-        form.page(address(caller), wrong)
-            .after(stage == FormStage.CHECK ? before(caller, form) : List.of()));
+        form.page(url(caller), wrong)
+            .withEarlierReferrals(
+                stage == FormStage.CHECK ? earlierReferrals(caller, form) : List.of()));
   }
 
   /**
    * Finds earlier referrals that seem to concern the same person, among the cases that the caller
    * can access.
    */
-  private List<ReferralPage.Before> before(Caller caller, ReferralForm form) {
+  private List<ReferralPage.EarlierReferral> earlierReferrals(Caller caller, ReferralForm form) {
     return casework.lists().referredBefore(caller.who(), form.allFacts()).stream()
         .map(
             row ->
-                new ReferralPage.Before(
+                new ReferralPage.EarlierReferral(
                     row.reference(),
-                    CaseHead.address(caller, row.reference()),
-                    Civil.words(row.received().day())))
+                    CaseHeader.url(caller, row.reference()),
+                    LondonTime.format(row.received().day())))
         .toList();
   }
 
-  private static ReferralForm form(Caller caller, String type, Submitted said) {
+  private static ReferralForm form(Caller caller, String type, FormData formData) {
     ReviewType wanted = caller.framework().reviews().get(type);
     if (wanted == null) {
       throw new NotFoundException();
     }
-    return ReferralForm.of(wanted, caller, said);
+    return ReferralForm.of(wanted, caller, formData);
   }
 
-  private static String address(Caller caller) {
-    return Addresses.of("p", caller.who().partnership().value(), "refer");
+  private static String url(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "refer");
   }
 }

@@ -12,46 +12,46 @@ import org.candour.casework.command.Command;
 import org.candour.casework.request.Caller;
 import org.candour.criteria.Facts;
 import org.candour.criteria.Value;
-import org.candour.form.Ask;
 import org.candour.form.Field;
+import org.candour.form.PathwayQuestion;
 import org.candour.pathway.ReviewType;
 import org.candour.rule.Reason;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.form.DayDoubts;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.DateWarnings;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
-import org.candour.web.form.LastWord;
-import org.candour.web.form.Line;
+import org.candour.web.form.FormData;
+import org.candour.web.form.FormMerge;
+import org.candour.web.form.LastEditor;
 import org.candour.web.form.Question;
-import org.candour.web.form.Revision;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
 
 /**
  * A referral form for one review type: the framework's questions, the submitted answers and the
  * resulting command.
  */
-record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<CaseView> into) {
+record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<CaseView> into) {
 
   /** Creates the form of a referral that opens a new case. */
-  static ReferralForm of(ReviewType type, Caller caller, Submitted said) {
-    return new ReferralForm(type, caller, said, Optional.empty());
+  static ReferralForm of(ReviewType type, Caller caller, FormData formData) {
+    return new ReferralForm(type, caller, formData, Optional.empty());
   }
 
   ReferralPage page(String address, List<FieldError> wrong) {
     return new ReferralPage(
         type.name(),
-        into.map(CaseHead::name).orElse(""),
-        address + Addresses.of(type.id()),
+        into.map(CaseHeader::name).orElse(""),
+        address + Urls.of(type.id()),
         address,
         ReasonView.of(type.referral().rule()),
         agencies(),
-        FieldError.with("agency", wrong),
-        Line.of(known(), knownFacts().values()),
-        into.map(v -> CaseHead.address(caller, v.reference()) + "/facts").orElse(""),
+        FieldError.messageFor("agency", wrong),
+        AnswerLine.of(known(), knownFacts().values()),
+        into.map(v -> CaseHeader.url(caller, v.reference()) + "/facts").orElse(""),
         fields().stream()
             .map(
                 f -> Question.of(FormAnswers.FACT + f.id(), f, Optional.empty(), true, said, wrong))
@@ -60,17 +60,17 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
         answers(),
         said.carried(),
         revision().shown(),
-        doubts().asked(),
-        TermsFields.of(said, asksWhy(wrong), "", wrong),
+        dateWarnings().asked(),
+        CommandOptionFields.of(said, needsOverrideReason(wrong), "", wrong),
         ErrorSummary.of(wrong),
         List.of());
   }
 
-  private boolean asksWhy(List<FieldError> wrong) {
+  private boolean needsOverrideReason(List<FieldError> wrong) {
     return wrong.stream().anyMatch(FieldError::yields);
   }
 
-  private Question question(Ask ask, List<FieldError> wrong) {
+  private Question question(PathwayQuestion ask, List<FieldError> wrong) {
     return Question.of(
         FormAnswers.ANSWER + ask.field().id(), ask.field(), ask.rule(), false, said, wrong);
   }
@@ -80,30 +80,30 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
    * recorded them while this form was being filled in.
    */
   private List<Field> fields() {
-    List<Field> written = revision().touched();
-    return wanted().filter(f -> !isKnown(f) || written.contains(f)).toList();
+    List<Field> written = revision().editedFields();
+    return referralFacts().filter(f -> !isKnown(f) || written.contains(f)).toList();
   }
 
   private List<Field> known() {
     List<Field> asked = fields();
-    return wanted().filter(f -> !asked.contains(f)).toList();
+    return referralFacts().filter(f -> !asked.contains(f)).toList();
   }
 
-  private Revision revision() {
-    return new Revision(FormAnswers.FACT, wanted().toList(), knownFacts().values(), said);
+  private FormMerge revision() {
+    return new FormMerge(FormAnswers.FACT, referralFacts().toList(), knownFacts().values(), said);
   }
 
   /**
    * Returns an error for each fact that was recorded while this form was open and conflicts with
    * its answer.
    */
-  List<FieldError> overtaken() {
-    return into.map(view -> revision().overtaken(field -> new LastWord(view).on(field.id())))
+  List<FieldError> concurrentEdits() {
+    return into.map(view -> revision().conflicts(field -> new LastEditor(view).on(field.id())))
         .orElse(List.of());
   }
 
-  private DayDoubts doubts() {
-    return new DayDoubts(
+  private DateWarnings dateWarnings() {
+    return new DateWarnings(
         FormAnswers.FACT, caller.framework(), allFacts(), facts().values().keySet(), said);
   }
 
@@ -113,7 +113,7 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
     return new Facts(all);
   }
 
-  private Stream<Field> wanted() {
+  private Stream<Field> referralFacts() {
     return caller.framework().facts().values().stream()
         .filter(f -> type.referral().facts().contains(f.id()));
   }
@@ -146,16 +146,16 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
         : sent;
   }
 
-  List<FieldError> wrong() {
+  List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
     if (!caller.framework().agencies().containsKey(agency())) {
       wrong.add(FieldError.input("agency", "Choose the agency that refers"));
     }
-    wrong.addAll(overtaken());
+    wrong.addAll(concurrentEdits());
     wrong.addAll(facts().wrong());
-    wrong.addAll(doubts().wrong());
+    wrong.addAll(dateWarnings().wrong());
     wrong.addAll(FormAnswers.of(asks(), said).wrong());
-    wrong.addAll(TermsFields.wrong(said));
+    wrong.addAll(CommandOptionFields.validate(said));
     return wrong;
   }
 
@@ -163,13 +163,13 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
     return FormAnswers.read(FormAnswers.FACT, fields(), said);
   }
 
-  private List<Ask> asks() {
+  private List<PathwayQuestion> asks() {
     Facts facts = allFacts();
     return type.referral().asks().stream().filter(a -> a.applies("", facts)).toList();
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError wrong(Reason reason) {
+  FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked = type.referral().asks().stream().anyMatch(a -> a.field().id().equals(field));
     String control =
@@ -187,22 +187,26 @@ record ReferralForm(ReviewType type, Caller caller, Submitted said, Optional<Cas
     };
   }
 
-  private List<Line> answers() {
-    List<Line> lines = new ArrayList<>();
+  private List<AnswerLine> answers() {
+    List<AnswerLine> lines = new ArrayList<>();
     Optional.ofNullable(caller.framework().agencies().get(agency()))
         .map(Agency::name)
-        .ifPresent(n -> lines.add(new Line("Referred by", n)));
-    lines.addAll(Line.of(fields(), facts().values()));
+        .ifPresent(n -> lines.add(new AnswerLine("Referred by", n)));
+    lines.addAll(AnswerLine.of(fields(), facts().values()));
     lines.addAll(
-        Line.of(asks().stream().map(Ask::field).toList(), FormAnswers.of(asks(), said).values()));
+        AnswerLine.of(
+            asks().stream().map(PathwayQuestion::field).toList(),
+            FormAnswers.of(asks(), said).values()));
     if (said.is("basis", "report")) {
-      TermsFields.terms(said).happened().ifPresent(w -> lines.add(new Line("Received", w.words())));
+      CommandOptionFields.options(said)
+          .happened()
+          .ifPresent(w -> lines.add(new AnswerLine("Received", w.words())));
     }
     return lines;
   }
 
   /** Builds the command that opens the review in an existing case. */
-  Command.OnCase opening() {
+  Command.OnCase openReviewCommand() {
     return new Command.OpenReview(
         type.id(), agency(), facts().values(), FormAnswers.of(asks(), said).values());
   }

@@ -1,11 +1,11 @@
 package org.candour.web.cases.referral;
 
 import java.util.List;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.Line;
+import org.candour.web.form.FormData.HiddenField;
 import org.candour.web.form.Question;
-import org.candour.web.form.Submitted.Carried;
-import org.candour.web.form.TermsFields;
 import org.candour.web.shared.ReasonView;
 
 /**
@@ -26,23 +26,23 @@ public record ReferralPage(
     ReasonView rule,
     List<Question.Pick> agencies,
     String agencyError,
-    List<Line> known,
+    List<AnswerLine> known,
     String factsHref,
     List<Question> facts,
     List<Question> asks,
-    List<Line> answers,
-    List<Carried> carried,
+    List<AnswerLine> answers,
+    List<HiddenField> carried,
     String shown,
     String sure,
-    TermsFields manner,
+    CommandOptionFields manner,
     ErrorSummary wrong,
-    List<Before> before) {
+    List<EarlierReferral> before) {
 
   /** An earlier referral that seems to concern the same person. */
-  public record Before(String reference, String href, String when) {}
+  public record EarlierReferral(String reference, String href, String when) {}
 
   /** Returns a copy that lists earlier referrals. */
-  ReferralPage after(List<Before> earlier) {
+  ReferralPage withEarlierReferrals(List<EarlierReferral> earlier) {
     return new ReferralPage(
         type,
         into,

@@ -16,16 +16,16 @@ import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.request.Caller;
-import org.candour.edge.AtMost;
-import org.candour.web.cases.CaseHead;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /**
  * Lets the user add to a case's known facts. Nothing is overwritten: each save appends a journal
@@ -36,8 +36,8 @@ import org.candour.web.shared.SentForm;
 @RequestScoped
 public class FactsController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @GET
   public Response form(
@@ -45,11 +45,11 @@ public class FactsController {
       @PathParam("reference") String reference,
       @Context SecurityContext security) {
     CaseView view = callers.openCase(partnership, reference, security);
-    return show(200, view, Submitted.nothing(), List.of());
+    return show(200, view, FormData.empty(), List.of());
   }
 
   @POST
-  @AtMost(SentForm.NARRATIVES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response save(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
@@ -57,29 +57,29 @@ public class FactsController {
       @Context SecurityContext security) {
     CaseView view = callers.openCase(partnership, reference, security);
     Caller caller = view.caller();
-    Submitted said = new Submitted(form);
-    FactsForm filled = new FactsForm(view, caller, said);
-    if (!filled.wrong().isEmpty()) {
-      return show(filled.overtaken().isEmpty() ? 422 : 409, view, said, filled.wrong());
+    FormData formData = new FormData(form);
+    FactsForm filled = new FactsForm(view, caller, formData);
+    if (!filled.errors().isEmpty()) {
+      return show(filled.concurrentEdits().isEmpty() ? 422 : 409, view, formData, filled.errors());
     }
     return OutcomePage.of(
         casework
             .cases()
-            .on(
+            .execute(
                 caller.who(),
                 reference,
                 new Command.RecordFacts(filled.changed()),
-                TermsFields.terms(said)),
-        now -> Pages.goTo(CaseHead.address(caller, reference), Done.FACTS),
+                CommandOptionFields.options(formData)),
+        now -> PageResponses.redirectTo(CaseHeader.url(caller, reference), FlashMessage.FACTS),
         (status, reasons) ->
-            show(status, view, said, reasons.stream().map(filled::wrong).toList()));
+            show(status, view, formData, reasons.stream().map(filled::errors).toList()));
   }
 
-  private Response show(int status, CaseView view, Submitted said, List<FieldError> wrong) {
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
     return pages.show(
         status,
         "cases/steps/facts.vm",
-        CaseHead.below(view, "What is known of the case").failing(!wrong.isEmpty()),
-        new FactsForm(view, view.caller(), said).page(wrong));
+        CaseHeader.subpage(view, "What is known of the case").failing(!wrong.isEmpty()),
+        new FactsForm(view, view.caller(), formData).page(wrong));
   }
 }

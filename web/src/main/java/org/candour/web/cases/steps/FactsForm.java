@@ -11,22 +11,22 @@ import org.candour.criteria.Facts;
 import org.candour.criteria.Value;
 import org.candour.form.Field;
 import org.candour.rule.Reason;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.form.DayDoubts;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.DateWarnings;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
-import org.candour.web.form.LastWord;
+import org.candour.web.form.FormData;
+import org.candour.web.form.FormMerge;
+import org.candour.web.form.LastEditor;
 import org.candour.web.form.Question;
-import org.candour.web.form.Revision;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
 
 /**
  * The form for a case's facts. It is prefilled with the known values, and only changes are
  * recorded.
  */
-record FactsForm(CaseView view, Caller caller, Submitted said) {
+record FactsForm(CaseView view, Caller caller, FormData said) {
   private List<Field> fields() {
     return List.copyOf(view.framework().facts().values());
   }
@@ -35,58 +35,58 @@ record FactsForm(CaseView view, Caller caller, Submitted said) {
     return view.assessment().facts().values();
   }
 
-  private Revision revision() {
-    return new Revision(FormAnswers.FACT, fields(), known(), said);
+  private FormMerge revision() {
+    return new FormMerge(FormAnswers.FACT, fields(), known(), said);
   }
 
   FactsPage page(List<FieldError> wrong) {
-    Revision revision = revision();
-    Submitted shown = revision.shownAgain();
+    FormMerge revision = revision();
+    FormData shown = revision.forRedisplay();
     List<Question> questions =
         fields().stream()
             .map(
                 f ->
                     Question.of(FormAnswers.FACT + f.id(), f, Optional.empty(), true, shown, wrong))
             .toList();
-    String address = CaseHead.address(caller, view.reference());
+    String address = CaseHeader.url(caller, view.reference());
     return new FactsPage(
         view.reference(),
-        CaseHead.name(view),
+        CaseHeader.name(view),
         address + "/facts",
         address,
         questions,
         revision.shown(),
-        doubts().asked(),
-        TermsFields.of(said, false, "", wrong),
+        dateWarnings().asked(),
+        CommandOptionFields.of(said, false, "", wrong),
         ErrorSummary.of(wrong));
   }
 
   /** Returns an error for each fact that another user changed while this form was open. */
-  List<FieldError> overtaken() {
-    return revision().overtaken(field -> new LastWord(view).on(field.id()));
+  List<FieldError> concurrentEdits() {
+    return revision().conflicts(field -> new LastEditor(view).on(field.id()));
   }
 
-  List<FieldError> wrong() {
-    Revision revision = revision();
-    List<FieldError> wrong = new ArrayList<>(overtaken());
-    wrong.addAll(FormAnswers.read(FormAnswers.FACT, revision.touched(), said).wrong());
-    wrong.addAll(revision.emptied());
-    wrong.addAll(doubts().wrong());
+  List<FieldError> errors() {
+    FormMerge revision = revision();
+    List<FieldError> wrong = new ArrayList<>(concurrentEdits());
+    wrong.addAll(FormAnswers.read(FormAnswers.FACT, revision.editedFields(), said).wrong());
+    wrong.addAll(revision.clearedFieldErrors());
+    wrong.addAll(dateWarnings().wrong());
     if (wrong.isEmpty() && changed().isEmpty()) {
       wrong.add(FieldError.input("", "Change at least one of the answers, or cancel"));
     }
-    wrong.addAll(TermsFields.wrong(said));
+    wrong.addAll(CommandOptionFields.validate(said));
     return wrong;
   }
 
-  private DayDoubts doubts() {
+  private DateWarnings dateWarnings() {
     Map<String, Value> all = new HashMap<>(known());
     all.putAll(changed());
-    return new DayDoubts(
+    return new DateWarnings(
         FormAnswers.FACT, view.framework(), new Facts(all), changed().keySet(), said);
   }
 
-  FieldError wrong(Reason reason) {
+  FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(
         reason,

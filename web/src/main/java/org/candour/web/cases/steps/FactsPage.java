@@ -1,9 +1,9 @@
 package org.candour.web.cases.steps;
 
 import java.util.List;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.Question;
-import org.candour.web.form.TermsFields;
 
 /**
  * View model of the form for a case's facts.
@@ -19,5 +19,5 @@ public record FactsPage(
     List<Question> questions,
     String shown,
     String sure,
-    TermsFields manner,
+    CommandOptionFields manner,
     ErrorSummary wrong) {}

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.candour.casework.mail.NoticeView;
 import org.candour.casework.mail.NoticeView.Person;
 import org.candour.rule.Sentence;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.web.shared.Link;
 
 /**
@@ -19,24 +19,24 @@ import org.candour.web.shared.Link;
  */
 public record NoticePanel(
     String action, List<String> says, List<String> to, List<String> others, Link seeTo) {
-  private static final Link NOWHERE = Link.to("", "");
+  private static final Link NO_LINK = Link.to("", "");
 
   /** Returns the empty panel, for a step without a notice. */
   static NoticePanel none() {
-    return new NoticePanel("", List.of(), List.of(), List.of(), NOWHERE);
+    return new NoticePanel("", List.of(), List.of(), List.of(), NO_LINK);
   }
 
   static NoticePanel of(NoticeView notice, String action, String mail) {
     if (notice.sending().isPresent()) {
-      NoticeView.Sending its = notice.sending().get();
+      NoticeView.Sending sending = notice.sending().get();
       return new NoticePanel(
           "",
-          List.of(sent(its)),
+          List.of(describeDelivery(sending)),
           List.of(),
-          notice.otherwise(),
-          its.failed().isEmpty() ? NOWHERE : Link.to("See to what did not go out", mail));
+          notice.manualRecipients(),
+          sending.failed().isEmpty() ? NO_LINK : Link.to("See to what did not go out", mail));
     }
-    List<String> before = notice.told().map(NoticePanel::told).stream().toList();
+    List<String> before = notice.told().map(NoticePanel::describeEarlierMail).stream().toList();
     if (notice.canBeSent()) {
       String says =
           "The mail says “"
@@ -47,34 +47,34 @@ public record NoticePanel(
           action,
           Stream.concat(before.stream(), Stream.of(says)).toList(),
           names(notice.to()),
-          notice.otherwise(),
-          NOWHERE);
+          notice.manualRecipients(),
+          NO_LINK);
     }
     return new NoticePanel(
         "",
-        before.isEmpty() || !notice.otherwise().isEmpty()
+        before.isEmpty() || !notice.manualRecipients().isEmpty()
             ? before
             : List.of(before.get(0) + " That is everybody. Record it below."),
         List.of(),
-        notice.otherwise(),
-        NOWHERE);
+        notice.manualRecipients(),
+        NO_LINK);
   }
 
-  private static String told(NoticeView.Told its) {
+  private static String describeEarlierMail(NoticeView.Notified notified) {
     return "It went to "
-        + Sentence.and(names(its.people()))
+        + Sentence.and(names(notified.people()))
         + " by mail, the last time on "
-        + its.last().words()
+        + notified.last().words()
         + ".";
   }
 
-  private static String sent(NoticeView.Sending its) {
-    String sent = "This notice was sent on " + Civil.words(its.since()) + ". ";
-    return its.failed().isEmpty()
-        ? its.waits().isEmpty()
+  private static String describeDelivery(NoticeView.Sending sending) {
+    String sent = "This notice was sent on " + LondonTime.format(sending.since()) + ". ";
+    return sending.failed().isEmpty()
+        ? sending.waits().isEmpty()
             ? sent + "It has reached everybody whom it went to."
-            : sent + "It is still on its way to " + Sentence.and(names(its.waits())) + "."
-        : sent + "It did not reach " + Sentence.or(names(its.failed())) + ".";
+            : sent + "It is still on its way to " + Sentence.and(names(sending.waits())) + "."
+        : sent + "It did not reach " + Sentence.or(names(sending.failed())) + ".";
   }
 
   private static List<String> names(List<Person> people) {

@@ -20,20 +20,20 @@ import java.util.Optional;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
-import org.candour.edge.AtMost;
-import org.candour.journal.StepOf;
+import org.candour.edge.MaxBodySize;
+import org.candour.journal.ReviewStepKey;
 import org.candour.pathway.ReviewType;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.ConcurrentEditNotice;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Quicker;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Addresses;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
 import org.eclipse.microprofile.config.Config;
 
 /** Serves the form for each action on a step of a review. */
@@ -50,8 +50,8 @@ public class StepController {
   private static final String NOTICE = "notice";
 
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
   @Inject Config config;
 
   @PathParam("partnership")
@@ -82,59 +82,65 @@ public class StepController {
         ? show(
             422,
             open(security),
-            new Submitted(chosen),
+            new FormData(chosen),
             List.of(FieldError.input("option", "Choose one of the answers")))
-        : show(200, open(security), new Submitted(chosen), List.of());
+        : show(200, open(security), new FormData(chosen), List.of());
   }
 
   @POST
-  @AtMost(SentForm.NARRATIVES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     CaseView view = open(security);
-    Submitted said = new Submitted(form);
+    FormData formData = new FormData(form);
     if (act.equals(NOTICE)) {
       act = DO;
-      return notice(view, said, security);
+      return notice(view, formData, security);
     }
-    Optional<StepForm> open = StepForm.of(view, view.caller(), place(), said);
+    Optional<StepForm> open = StepForm.of(view, view.caller(), place(), formData);
     if (open.isEmpty()) {
-      return done(view, said);
+      return alreadyDone(view, formData);
     }
     StepForm filled = open.get();
-    List<FieldError> wrong = filled.wrong();
+    List<FieldError> wrong = filled.errors();
     if (!wrong.isEmpty()) {
-      return show(422, view, said, wrong);
+      return show(422, view, formData, wrong);
     }
     Command.OnCase command = filled.command();
-    if (command.restsOnView() && !TermsFields.restsOnWhatWasSeen(said)) {
-      return show(428, view, said, List.of(TermsFields.unseen()));
+    if (command.requiresVersionCheck() && !CommandOptionFields.hasVersionTag(formData)) {
+      return show(428, view, formData, List.of(CommandOptionFields.missingVersionError()));
     }
-    return OutcomePage.of(
-        casework.cases().on(view.caller().who(), reference, command, TermsFields.terms(said)),
-        done -> Pages.goTo(CaseHead.address(view.caller(), reference), Done.RECORDED),
-        (status, reasons) -> {
-          CaseView now = open(security);
-          return StepForm.of(now, now.caller(), place(), said).isEmpty()
-              ? done(now, said)
-              : show(status, now, said, reasons.stream().map(filled::wrong).toList());
-        });
-  }
-
-  private Response notice(CaseView view, Submitted said, SecurityContext security) {
     return OutcomePage.of(
         casework
             .cases()
-            .on(
+            .execute(
+                view.caller().who(), reference, command, CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                CaseHeader.url(view.caller(), reference), FlashMessage.RECORDED),
+        (status, reasons) -> {
+          CaseView now = open(security);
+          return StepForm.of(now, now.caller(), place(), formData).isEmpty()
+              ? alreadyDone(now, formData)
+              : show(status, now, formData, reasons.stream().map(filled::errors).toList());
+        });
+  }
+
+  private Response notice(CaseView view, FormData formData, SecurityContext security) {
+    return OutcomePage.of(
+        casework
+            .cases()
+            .execute(
                 view.caller().who(),
                 reference,
                 new Command.SendNotice(review, step),
-                TermsFields.terms(said)),
-        done -> Pages.goTo(CaseHead.address(view.caller(), reference), Done.NOTICE),
+                CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(CaseHeader.url(view.caller(), reference), FlashMessage.NOTICE),
         (status, reasons) -> {
           CaseView now = open(security);
-          Submitted nothing = Submitted.nothing();
+          FormData nothing = FormData.empty();
           return StepForm.of(now, now.caller(), place(), nothing).isEmpty()
-              ? done(now, said)
+              ? alreadyDone(now, formData)
               : show(
                   status,
                   now,
@@ -147,23 +153,29 @@ public class StepController {
    * Responds when the action is no longer available, after a double submission or because another
    * user did it first.
    */
-  private Response done(CaseView view, Submitted said) {
-    StepOf its = new StepOf(review, step);
-    String address = CaseHead.address(view.caller(), reference);
-    return Quicker.pressedTwice(view, its, said)
-        ? Pages.goTo(address, Done.RECORDED)
-        : Quicker.page(pages, CaseHead.below(view, "Done already"), view, its, address, said)
+  private Response alreadyDone(CaseView view, FormData formData) {
+    ReviewStepKey reviewStepKey = new ReviewStepKey(review, step);
+    String address = CaseHeader.url(view.caller(), reference);
+    return ConcurrentEditNotice.isDoubleSubmit(view, reviewStepKey, formData)
+        ? PageResponses.redirectTo(address, FlashMessage.RECORDED)
+        : ConcurrentEditNotice.page(
+                pages,
+                CaseHeader.subpage(view, "Done already"),
+                view,
+                reviewStepKey,
+                address,
+                formData)
             .orElseThrow(NotFoundException::new);
   }
 
-  private StepForm.Place place() {
-    return new StepForm.Place(review, step, act);
+  private StepForm.Target place() {
+    return new StepForm.Target(review, step, act);
   }
 
-  private Response show(int status, CaseView view, Submitted said, List<FieldError> wrong) {
-    StepPage page = filled(view, said).page(wrong, notice(view));
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
+    StepPage page = requireForm(view, formData).page(wrong, notice(view));
     return pages.show(
-        status, TEMPLATE, CaseHead.below(view, page.heading()).failing(!wrong.isEmpty()), page);
+        status, TEMPLATE, CaseHeader.subpage(view, page.heading()).failing(!wrong.isEmpty()), page);
   }
 
   /** Returns the notice panel, which is empty if this installation sends no email. */
@@ -172,21 +184,22 @@ public class StepController {
     return sends && act.equals(DO)
         ? casework.notices().of(view.caller().who(), reference).stream()
             .flatMap(List::stream)
-            .filter(its -> its.review().equals(review) && its.step().equals(step))
+            .filter(
+                noticeView -> noticeView.review().equals(review) && noticeView.step().equals(step))
             .findFirst()
             .map(
-                its ->
+                noticeView ->
                     NoticePanel.of(
-                        its,
-                        CaseHead.steps(CaseHead.address(view.caller(), reference), review)
-                            + Addresses.of(step, NOTICE),
-                        Addresses.of("p", partnership, "mail") + "#not-sent"))
+                        noticeView,
+                        CaseHeader.stepsUrl(CaseHeader.url(view.caller(), reference), review)
+                            + Urls.of(step, NOTICE),
+                        Urls.of("p", partnership, "mail") + "#not-sent"))
             .orElseGet(NoticePanel::none)
         : NoticePanel.none();
   }
 
-  private StepForm filled(CaseView view, Submitted said) {
-    return StepForm.of(view, view.caller(), place(), said).orElseThrow(NotFoundException::new);
+  private StepForm requireForm(CaseView view, FormData formData) {
+    return StepForm.of(view, view.caller(), place(), formData).orElseThrow(NotFoundException::new);
   }
 
   private CaseView open(SecurityContext security) {

@@ -11,40 +11,40 @@ import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.request.Caller;
 import org.candour.criteria.Value;
-import org.candour.engine.progress.Due;
 import org.candour.engine.progress.Offer;
 import org.candour.engine.progress.Offer.Act;
-import org.candour.engine.progress.StepStanding;
-import org.candour.form.Ask;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.form.PathwayQuestion;
 import org.candour.pathway.Owner;
 import org.candour.rule.Reason;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OptionView;
 import org.candour.web.form.Question;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
 
 /**
  * The form for an action on a step: its questions, the submitted answers and the resulting command.
  */
 final class StepForm {
-  private static final Set<Act> GIVE_A_REASON =
+  private static final Set<Act> ACTS_NEEDING_REASON =
       Set.of(Act.EXTEND, Act.RAISE_DISAGREEMENT, Act.ESCALATE_DISAGREEMENT);
 
   private final CaseView view;
   private final Caller caller;
-  private final Place place;
-  private final Submitted said;
+  private final Target place;
+  private final FormData formData;
   private final Offer offer;
-  private final StepStanding standing;
+  private final StepStatus stepStatus;
 
   /** Identifies an action on a step of a review. */
-  record Place(String review, String step, String act) {
+  record Target(String review, String step, String act) {
     boolean is(Act kind) {
       return kind.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(act);
     }
@@ -53,20 +53,20 @@ final class StepForm {
   private StepForm(
       CaseView view,
       Caller caller,
-      Place place,
-      Submitted said,
+      Target place,
+      FormData formData,
       Offer offer,
-      StepStanding standing) {
+      StepStatus standing) {
     this.view = view;
     this.caller = caller;
     this.place = place;
-    this.said = said;
+    this.formData = formData;
     this.offer = offer;
-    this.standing = standing;
+    this.stepStatus = standing;
   }
 
   /** Returns the form, or empty if the action is not offered. */
-  static Optional<StepForm> of(CaseView view, Caller caller, Place place, Submitted said) {
+  static Optional<StepForm> of(CaseView view, Caller caller, Target place, FormData formData) {
     return view.assessment()
         .review(place.review())
         .flatMap(
@@ -76,56 +76,57 @@ final class StepForm {
                         s ->
                             r.offers().stream()
                                 .filter(o -> o.step().equals(place.step()) && place.is(o.act()))
-                                .reduce(StepForm::together)
-                                .map(o -> new StepForm(view, caller, place, said, o, s))));
+                                .reduce(StepForm::mergeOffers)
+                                .map(o -> new StepForm(view, caller, place, formData, o, s))));
   }
 
   /** Merges two offers, so that a step's extendable limits become options of one form. */
-  private static Offer together(Offer one, Offer other) {
-    List<Offer.Choice> options = new ArrayList<>(one.options());
+  private static Offer mergeOffers(Offer offer, Offer other) {
+    List<Offer.Choice> options = new ArrayList<>(offer.options());
     options.addAll(other.options());
-    return new Offer(one.act(), one.step(), one.label(), one.refused(), options, one.asks());
+    return new Offer(
+        offer.act(), offer.step(), offer.label(), offer.refused(), options, offer.asks());
   }
 
   StepPage page(List<FieldError> wrong, NoticePanel notice) {
     boolean choosing = choosesFirst() && chosen().isEmpty();
-    boolean asksReason = GIVE_A_REASON.contains(offer.act());
+    boolean asksReason = ACTS_NEEDING_REASON.contains(offer.act());
     return new StepPage(
         view.reference(),
-        CaseHead.name(view),
-        CaseHead.steps(CaseHead.address(caller, view.reference()), place.review())
-            + Addresses.of(place.step(), place.act()),
-        CaseHead.address(caller, view.reference()),
+        CaseHeader.name(view),
+        CaseHeader.stepsUrl(CaseHeader.url(caller, view.reference()), place.review())
+            + Urls.of(place.step(), place.act()),
+        CaseHeader.url(caller, view.reference()),
         offer.label(),
-        standing.step().owner().name(),
-        ReasonView.of(standing.step().rule()),
+        stepStatus.step().owner().name(),
+        ReasonView.of(stepStatus.step().rule()),
         ReasonView.of(offer.refused()),
-        byMembers().says(),
-        NotAnswered.of(view, place.review(), offer.act()),
+        byMembers().explanation(),
+        OutstandingReturnsWarning.of(view, place.review(), offer.act()),
         choosing,
         choosesFirst() ? chosen().map(Offer.Choice::label).orElse("") : "",
-        said.text("option"),
+        formData.text("option"),
         legend(),
-        shown().stream().map(o -> OptionView.of(o, said.text("option"))).toList(),
+        visibleOptions().stream().map(o -> OptionView.of(o, formData.text("option"))).toList(),
         agencies(),
         choosing ? List.of() : asks().stream().map(a -> question(a, wrong)).toList(),
-        day().shown(wrong),
+        day().toView(wrong),
         asksReason,
-        said.text("reason"),
-        FieldError.with("reason", wrong),
-        TermsFields.of(said, asksWhy(wrong), view.tag(), wrong),
+        formData.text("reason"),
+        FieldError.messageFor("reason", wrong),
+        CommandOptionFields.of(formData, needsOverrideReason(wrong), view.tag(), wrong),
         ErrorSummary.of(wrong),
         notice);
   }
 
-  private StepDay day() {
-    return new StepDay(
-        offer.act(), view.assessment().review(place.review()).orElseThrow(), standing, said);
+  private StepDateField day() {
+    return new StepDateField(
+        offer.act(), view.assessment().review(place.review()).orElseThrow(), stepStatus, formData);
   }
 
-  private Question question(Ask ask, List<FieldError> wrong) {
+  private Question question(PathwayQuestion ask, List<FieldError> wrong) {
     return Question.of(
-        FormAnswers.ANSWER + ask.field().id(), ask.field(), ask.rule(), false, said, wrong);
+        FormAnswers.ANSWER + ask.field().id(), ask.field(), ask.rule(), false, formData, wrong);
   }
 
   private String legend() {
@@ -140,7 +141,7 @@ final class StepForm {
   /**
    * Returns the options to display. Escalation has none, because it always goes to the next level.
    */
-  private List<Offer.Choice> shown() {
+  private List<Offer.Choice> visibleOptions() {
     return offer.act() == Act.ESCALATE_DISAGREEMENT ? List.of() : offer.options();
   }
 
@@ -151,23 +152,23 @@ final class StepForm {
   }
 
   private Optional<Offer.Choice> chosen() {
-    return offer.options().stream().filter(o -> said.is("option", o.id())).findFirst();
+    return offer.options().stream().filter(o -> formData.is("option", o.id())).findFirst();
   }
 
-  private List<Ask> asks() {
-    String option = said.text("option");
+  private List<PathwayQuestion> asks() {
+    String option = formData.text("option");
     return offer.asks().stream()
         .filter(a -> !choosesFirst() || a.applies(option, view.assessment().facts()))
         .map(a -> a.in(view.assessment().facts()))
         .toList();
   }
 
-  private boolean asksWhy(List<FieldError> wrong) {
+  private boolean needsOverrideReason(List<FieldError> wrong) {
     return wrong.stream().anyMatch(FieldError::yields)
-        || offer.refused().stream().anyMatch(ReasonView::yieldsToAnybody)
+        || offer.refused().stream().anyMatch(ReasonView::isOverridableByAnyUser)
         || offer.options().stream()
             .flatMap(o -> o.refused().stream())
-            .anyMatch(ReasonView::yieldsToAnybody);
+            .anyMatch(ReasonView::isOverridableByAnyUser);
   }
 
   /**
@@ -175,11 +176,11 @@ final class StepForm {
    * the step is answered by agencies.
    */
   private List<Question.Pick> agencies() {
-    if (offer.act() != Act.DO || !(standing.step().owner() instanceof Owner.ByAgency)) {
+    if (offer.act() != Act.DO || !(stepStatus.step().owner() instanceof Owner.ByAgency)) {
       return List.of();
     }
-    return standing.due().stream()
-        .filter(Due::isOpen)
+    return stepStatus.due().stream()
+        .filter(StepDeadline::isOpen)
         .map(d -> d.owes().replaceFirst("^agency:", ""))
         .distinct()
         .map(view.framework().agencies()::get)
@@ -189,30 +190,30 @@ final class StepForm {
   }
 
   private boolean picked(String agency) {
-    String sent = said.text("agency");
+    String sent = formData.text("agency");
     return sent.isEmpty() ? caller.agencies().contains(agency) : sent.equals(agency);
   }
 
   /** Validates the input before the command goes to the engine. */
-  List<FieldError> wrong() {
+  List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
-    if (!shown().isEmpty() && chosen().isEmpty()) {
+    if (!visibleOptions().isEmpty() && chosen().isEmpty()) {
       wrong.add(FieldError.input("option", "Choose one of the answers"));
     }
-    if (!agencies().isEmpty() && said.text("agency").isEmpty()) {
+    if (!agencies().isEmpty() && formData.text("agency").isEmpty()) {
       wrong.add(FieldError.input("agency", "Choose whose answer this is"));
     }
-    wrong.addAll(FormAnswers.of(asks(), said).wrong());
-    wrong.addAll(day().wrong());
-    if (GIVE_A_REASON.contains(offer.act()) && said.text("reason").isEmpty()) {
-      wrong.add(FieldError.input("reason", whyNeeded()));
+    wrong.addAll(FormAnswers.of(asks(), formData).wrong());
+    wrong.addAll(day().validate());
+    if (ACTS_NEEDING_REASON.contains(offer.act()) && formData.text("reason").isEmpty()) {
+      wrong.add(FieldError.input("reason", missingReasonMessage()));
     }
-    wrong.addAll(TermsFields.overlong("reason", said));
-    wrong.addAll(TermsFields.wrong(said));
+    wrong.addAll(CommandOptionFields.checkLength("reason", formData));
+    wrong.addAll(CommandOptionFields.validate(formData));
     return wrong;
   }
 
-  private String whyNeeded() {
+  private String missingReasonMessage() {
     return switch (offer.act()) {
       case RAISE_DISAGREEMENT -> "Say what is not agreed";
       case ESCALATE_DISAGREEMENT -> "Say why it goes up";
@@ -221,7 +222,7 @@ final class StepForm {
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError wrong(Reason reason) {
+  FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked = offer.asks().stream().anyMatch(a -> a.field().id().equals(field));
     String control =
@@ -234,9 +235,9 @@ final class StepForm {
   private String ownField(String field) {
     return switch (field) {
       case "until", "value", "on" -> day().field();
-      case "reason" -> GIVE_A_REASON.contains(offer.act()) ? field : "";
+      case "reason" -> ACTS_NEEDING_REASON.contains(offer.act()) ? field : "";
       case "agency" -> agencies().isEmpty() ? "" : field;
-      case "happened" -> said.is("basis", "report") ? field : "basis";
+      case "happened" -> formData.is("basis", "report") ? field : "basis";
       case "why" -> field;
       default -> "";
     };
@@ -245,15 +246,15 @@ final class StepForm {
   Command.OnCase command() {
     String review = place.review();
     String step = place.step();
-    String option = said.text("option");
-    Map<String, Value> answers = FormAnswers.of(asks(), said).values();
-    if (byMembers().isFor() && !said.is("basis", "report")) {
+    String option = formData.text("option");
+    Map<String, Value> answers = FormAnswers.of(asks(), formData).values();
+    if (byMembers().applies() && !formData.is("basis", "report")) {
       boolean moreTime = offer.act() == Act.EXTEND;
       return byMembers()
           .agree(
               option,
               moreTime ? Optional.of(day().day().day()) : Optional.empty(),
-              moreTime ? Optional.of(said.text("reason")) : Optional.empty(),
+              moreTime ? Optional.of(formData.text("reason")) : Optional.empty(),
               answers);
     }
     return switch (offer.act()) {
@@ -261,25 +262,27 @@ final class StepForm {
       case DECIDE -> new Command.Decide(review, step, option, answers);
       case ENDORSE -> new Command.Endorse(review, step, option, answers);
       case EXTEND ->
-          new Command.Extend(review, step, option, day().day().day(), said.text("reason"));
+          new Command.Extend(review, step, option, day().day().day(), formData.text("reason"));
       case PLAN_DAY -> new Command.PlanDay(review, step, day().day());
-      case RAISE_DISAGREEMENT -> new Command.RaiseDisagreement(review, step, said.text("reason"));
+      case RAISE_DISAGREEMENT ->
+          new Command.RaiseDisagreement(review, step, formData.text("reason"));
       case ESCALATE_DISAGREEMENT ->
-          new Command.EscalateDisagreement(review, step, rung(), said.text("reason"));
+          new Command.EscalateDisagreement(
+              review, step, escalationLevel(), formData.text("reason"));
       case SETTLE_DISAGREEMENT -> new Command.SettleDisagreement(review, step, option, answers);
       case PLAN_MEETING -> throw new IllegalStateException("a meeting is set on its own page");
     };
   }
 
-  private ByMembers byMembers() {
-    return new ByMembers(view, place, offer.act(), standing);
+  private MemberAgreement byMembers() {
+    return new MemberAgreement(view, place, offer.act(), stepStatus);
   }
 
-  private int rung() {
+  private int escalationLevel() {
     return Integer.parseInt(offer.options().get(0).id());
   }
 
   private Optional<String> text(String name) {
-    return Optional.of(said.text(name)).filter(t -> !t.isEmpty());
+    return Optional.of(formData.text(name)).filter(t -> !t.isEmpty());
   }
 }

@@ -3,10 +3,10 @@ package org.candour.web.cases.steps;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.OptionView;
 import org.candour.web.form.Question;
-import org.candour.web.form.TermsFields;
 import org.candour.web.shared.ReasonView;
 
 /**
@@ -41,16 +41,16 @@ public record StepPage(
     boolean asksReason,
     String reason,
     String reasonError,
-    TermsFields manner,
+    CommandOptionFields manner,
     ErrorSummary wrong,
     NoticePanel notice) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
 
   /** Returns the URL for attaching files to this step, or empty for a duty of the case itself. */
   public String files() {
-    Matcher its = STEP.matcher(action);
-    return its.matches()
-        ? its.group(1) + "/files?to=" + its.group(2) + "/" + its.group(3) + "#attach"
+    Matcher matcher = STEP.matcher(action);
+    return matcher.matches()
+        ? matcher.group(1) + "/files?to=" + matcher.group(2) + "/" + matcher.group(3) + "#attach"
         : "";
   }
 

@@ -14,10 +14,10 @@ import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.meetings.BodyView;
 import org.candour.casework.request.Caller;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.Now;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** The page of a body: its meeting programme, duties and standing agenda items. */
@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class BodyController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
-  @Inject Now now;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
 
   @GET
   public Response show(
@@ -36,16 +36,16 @@ public class BodyController {
       @PathParam("body") String body,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     BodyView view =
         casework
             .duties()
             .of(caller.who(), body)
-            .filter(its -> !its.body().isEmpty())
+            .filter(bodyView -> !bodyView.body().isEmpty())
             .orElseThrow(NotFoundException::new);
     return pages.show(
         "meetings/bodies/body.vm",
-        BodyPage.frame(caller, BodyPage.name(view)).saying(Done.words(done)),
+        BodyPage.layout(caller, BodyPage.name(view)).withBanner(FlashMessage.textFor(done)),
         BodyPage.of(view, caller, now.instant())
             .attended(casework.meetings().attendance(caller.who(), body)));
   }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Locale;
 import org.candour.body.AgendaItem;
 import org.candour.body.Body;
-import org.candour.casework.meetings.AttendedRow;
 import org.candour.casework.meetings.BodyView;
+import org.candour.casework.meetings.MemberAttendanceRow;
 import org.candour.casework.request.Caller;
 import org.candour.rule.Sentence;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.Link;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
 
 /**
  * View model of a body: its meeting programme, duties and standing agenda items.
@@ -28,11 +28,11 @@ public record BodyPage(
     String name,
     String day,
     String call,
-    List<Round> programme,
-    List<Round> missed,
+    List<OccurrenceView> programme,
+    List<OccurrenceView> missed,
     List<DutyPanel> duties,
     List<Item> agenda,
-    List<AttendedRow> attended) {
+    List<MemberAttendanceRow> attended) {
   /**
    * A standing agenda item.
    *
@@ -41,21 +41,21 @@ public record BodyPage(
   public record Item(String name, String when, ReasonView rule) {}
 
   static BodyPage of(BodyView view, Caller caller, Instant now) {
-    String base = Addresses.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.who().partnership().value());
     return new BodyPage(
         name(view),
-        org.candour.time.Civil.words(view.day()),
+        org.candour.time.LondonTime.format(view.day()),
         base + "/meetings/call?body=" + view.body(),
-        Round.standing(view.programme(), now),
-        Round.missed(view.programme(), now),
+        OccurrenceView.notMissed(view.programme(), now),
+        OccurrenceView.missed(view.programme(), now),
         view.duties().stream().map(d -> DutyPanel.of(d, view, caller, now)).toList(),
         items(view.agenda()),
         List.of());
   }
 
   /** Returns a copy with the members' attendance. */
-  BodyPage attended(List<AttendedRow> its) {
-    return new BodyPage(name, day, call, programme, missed, duties, agenda, its);
+  BodyPage attended(List<MemberAttendanceRow> rows) {
+    return new BodyPage(name, day, call, programme, missed, duties, agenda, rows);
   }
 
   /** Maps standing agenda items to view models. */
@@ -82,14 +82,14 @@ public record BodyPage(
   }
 
   /** Returns the layout of a page below the meeting list. */
-  static Page frame(Caller caller, String title) {
+  static Page layout(Caller caller, String title) {
     return Page.of(caller, MenuSection.MEETINGS, title)
-        .under(
-            Link.to("Meetings", Addresses.of("p", caller.who().partnership().value(), "meetings")));
+        .withBreadcrumbs(
+            Link.to("Meetings", Urls.of("p", caller.who().partnership().value(), "meetings")));
   }
 
   /** Returns the URL of a body. */
-  public static String address(Caller caller, String body) {
-    return Addresses.of("p", caller.who().partnership().value(), "bodies", body);
+  public static String url(Caller caller, String body) {
+    return Urls.of("p", caller.who().partnership().value(), "bodies", body);
   }
 }

@@ -24,7 +24,7 @@ public record DutiesPage(String partnership, List<Group> groups) {
     return new Group(
         none ? "partnership" : view.body(),
         none ? "Of the partnership" : BodyPage.name(view),
-        none ? "" : BodyPage.address(caller, view.body()),
+        none ? "" : BodyPage.url(caller, view.body()),
         view.duties().stream().map(d -> DutyPanel.of(d, view, caller, now)).toList());
   }
 }

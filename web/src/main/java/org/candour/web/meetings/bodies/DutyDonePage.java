@@ -1,7 +1,7 @@
 package org.candour.web.meetings.bodies;
 
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.TermsFields;
 import org.candour.web.shared.ReasonView;
 
 /** View model of the form that records a standing duty as done. */
@@ -14,5 +14,5 @@ public record DutyDonePage(
     String back,
     String note,
     String noteError,
-    TermsFields manner,
+    CommandOptionFields manner,
     ErrorSummary wrong) {}

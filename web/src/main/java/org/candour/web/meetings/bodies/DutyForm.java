@@ -3,17 +3,17 @@ package org.candour.web.meetings.bodies;
 import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
-import org.candour.journal.Happening.DutyDone;
-import org.candour.pathway.StandingDuty;
+import org.candour.journal.JournalEvent.DutyDone;
+import org.candour.pathway.RecurringDuty;
 import org.candour.rule.Reason;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
+import org.candour.web.form.FormData;
 import org.candour.web.shared.ReasonView;
 
 /** The form that records a standing duty as done. */
-record DutyForm(StandingDuty duty, String body, String action, String back, Submitted said) {
+record DutyForm(RecurringDuty duty, String body, String action, String back, FormData said) {
 
   DutyDonePage page(List<FieldError> wrong) {
     return new DutyDonePage(
@@ -24,8 +24,8 @@ record DutyForm(StandingDuty duty, String body, String action, String back, Subm
         action,
         back,
         said.text(DutyDone.NOTE),
-        FieldError.with(DutyDone.NOTE, wrong),
-        TermsFields.of(said, wrong.stream().anyMatch(FieldError::yields), "", wrong),
+        FieldError.messageFor(DutyDone.NOTE, wrong),
+        CommandOptionFields.of(said, wrong.stream().anyMatch(FieldError::yields), "", wrong),
         ErrorSummary.of(wrong));
   }
 
@@ -35,7 +35,7 @@ record DutyForm(StandingDuty duty, String body, String action, String back, Subm
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError wrong(Reason reason) {
+  FieldError toFieldError(Reason reason) {
     String field = reason.field().orElse("");
     return FieldError.of(
         reason,

@@ -8,13 +8,13 @@ import org.candour.body.frequency.Frequency;
 import org.candour.casework.meetings.BodyView;
 import org.candour.casework.request.Caller;
 import org.candour.criteria.Value;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.DutyDone;
-import org.candour.pathway.StandingDuty;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.DutyDone;
+import org.candour.pathway.RecurringDuty;
 import org.candour.rule.Sentence;
-import org.candour.web.cases.Erasable;
-import org.candour.web.shared.Addresses;
+import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
 
 /**
  * View model of a standing duty, which belongs to no review.
@@ -29,8 +29,8 @@ public record DutyPanel(
     String often,
     String tells,
     ReasonView rule,
-    List<Round> rounds,
-    List<Round> missed,
+    List<OccurrenceView> rounds,
+    List<OccurrenceView> missed,
     List<Line> done,
     List<Line> notCounted,
     String href) {
@@ -43,36 +43,40 @@ public record DutyPanel(
    */
   public record Line(long place, String when, String by, String note, String href, String erase) {}
 
-  static DutyPanel of(StandingDuty duty, BodyView view, Caller caller, Instant now) {
-    String here = address(caller, duty.id());
+  static DutyPanel of(RecurringDuty duty, BodyView view, Caller caller, Instant now) {
+    String here = url(caller, duty.id());
     return new DutyPanel(
         duty.id(),
         duty.name(),
-        Sentence.start(duty.owner().said()),
+        Sentence.capitalise(duty.owner().said()),
         String.join("; ", duty.frequencies().stream().map(Frequency::words).toList()),
         duty.tells().isEmpty() ? "" : Sentence.and(duty.tells()),
         ReasonView.of(duty.rule()),
-        Round.standing(view.standing(duty.id()), now),
-        Round.missed(view.standing(duty.id()), now),
+        OccurrenceView.notMissed(view.standing(duty.id()), now),
+        OccurrenceView.missed(view.standing(duty.id()), now),
         lines(view.done().stream(), duty, view, caller),
-        lines(view.notCounted().stream().filter(e -> Erasable.by(caller, e)), duty, view, caller),
+        lines(
+            view.notCounted().stream().filter(e -> EntryErasurePolicy.canErase(caller, e)),
+            duty,
+            view,
+            caller),
         view.mine().contains(duty.id()) ? here : "");
   }
 
   private static List<Line> lines(
-      Stream<Entry> entries, StandingDuty duty, BodyView view, Caller caller) {
+      Stream<JournalEntry> entries, RecurringDuty duty, BodyView view, Caller caller) {
     return entries
-        .filter(e -> e.what() instanceof DutyDone it && it.duty().equals(duty.id()))
-        .map(e -> line(e, view, caller, address(caller, duty.id())))
+        .filter(e -> e.what() instanceof DutyDone dutyDone && dutyDone.duty().equals(duty.id()))
+        .map(e -> line(e, view, caller, url(caller, duty.id())))
         .toList();
   }
 
   /** Returns the URL for recording a duty as done. */
-  static String address(Caller caller, String duty) {
-    return Addresses.of("p", caller.who().partnership().value(), "duties", duty);
+  static String url(Caller caller, String duty) {
+    return Urls.of("p", caller.who().partnership().value(), "duties", duty);
   }
 
-  private static Line line(Entry entry, BodyView view, Caller caller, String here) {
+  private static Line line(JournalEntry entry, BodyView view, Caller caller, String here) {
     String person = entry.stamp().by().person().value();
     boolean own = entry.stamp().by().person().equals(caller.who().person());
     return new Line(
@@ -83,9 +87,9 @@ public record DutyPanel(
             .map(Value::open)
             .map(Value::words)
             .orElse(""),
-        own || caller.runs() ? here + Addresses.of(Long.toString(entry.place()), "back") : "",
-        Erasable.by(caller, entry)
-            ? here + Addresses.of(Long.toString(entry.place()), "erase")
+        own || caller.runs() ? here + Urls.of(Long.toString(entry.place()), "back") : "",
+        EntryErasurePolicy.canErase(caller, entry)
+            ? here + Urls.of(Long.toString(entry.place()), "erase")
             : "");
   }
 }

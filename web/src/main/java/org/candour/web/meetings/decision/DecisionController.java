@@ -19,19 +19,19 @@ import java.util.List;
 import org.candour.casework.Casework;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.meetings.MeetingView;
-import org.candour.edge.AtMost;
-import org.candour.engine.meetings.MeetingStanding.ItemStanding;
+import org.candour.edge.MaxBodySize;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.FormStage;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.look.LooksFirst;
+import org.candour.web.look.HasPreview;
 import org.candour.web.meetings.MeetingPage;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
-import org.candour.web.shared.SentForm;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /**
  * Decides an item at a meeting: choose the option, enter the answers and votes, check them and
@@ -42,8 +42,8 @@ import org.candour.web.shared.SentForm;
 @RequestScoped
 public class DecisionController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -66,8 +66,8 @@ public class DecisionController {
     MultivaluedMap<String, String> begun = new MultivaluedHashMap<>();
     begun.putSingle("option", option);
     begun.putSingle("basis", basis);
-    Submitted said = new Submitted(begun);
-    DecisionForm form = form(security, said);
+    FormData formData = new FormData(begun);
+    DecisionForm form = form(security, formData);
     if (!stage.isEmpty() && !form.isChosen()) {
       return show(422, form, DecisionStage.CHOOSE, List.of(DecisionForm.notChosen()));
     }
@@ -76,69 +76,75 @@ public class DecisionController {
   }
 
   @POST
-  @LooksFirst
-  @AtMost(SentForm.NARRATIVES)
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Submitted said = new Submitted(sent);
-    DecisionForm form = form(security, said);
-    List<FieldError> wrong = form.wrong();
-    FormStage at = FormStage.of(said, wrong);
+    FormData formData = new FormData(sent);
+    DecisionForm form = form(security, formData);
+    List<FieldError> wrong = form.errors();
+    FormStage at = FormStage.of(formData, wrong);
     if (at != FormStage.SEND) {
       DecisionStage stage = at == FormStage.CHECK ? DecisionStage.CHECK : DecisionStage.ANSWER;
       return show(wrong.isEmpty() ? 200 : 422, form, stage, wrong);
     }
-    if (!TermsFields.restsOnWhatWasSeen(said)) {
-      return show(428, form, DecisionStage.ANSWER, List.of(TermsFields.unseen()));
+    if (!CommandOptionFields.hasVersionTag(formData)) {
+      return show(
+          428, form, DecisionStage.ANSWER, List.of(CommandOptionFields.missingVersionError()));
     }
     return OutcomePage.of(
         casework
             .meetings()
-            .on(
-                PageCallers.who(partnership, security),
+            .execute(
+                PageCallerResolver.tenantUser(partnership, security),
                 body,
                 meeting,
                 form.command(),
-                TermsFields.terms(said)),
-        done -> Pages.goTo(MeetingPage.address(done.caller(), body, meeting), Done.DECIDED),
+                CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                MeetingPage.address(done.caller(), body, meeting), FlashMessage.DECIDED),
         (status, reasons) -> {
-          DecisionForm again = form(security, said);
+          DecisionForm again = form(security, formData);
           return show(
-              status, again, DecisionStage.ANSWER, reasons.stream().map(again::wrong).toList());
+              status, again, DecisionStage.ANSWER, reasons.stream().map(again::errors).toList());
         });
   }
 
   @GET
   @Path("disagree")
   public Response disagreement(@Context SecurityContext security) {
-    return show(200, form(security, Submitted.nothing()), DecisionStage.DISAGREE, List.of());
+    return show(200, form(security, FormData.empty()), DecisionStage.DISAGREE, List.of());
   }
 
   @POST
-  @AtMost(SentForm.NARRATIVES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("disagree")
   public Response disagree(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Submitted said = new Submitted(sent);
-    DecisionForm form = form(security, said);
-    if (!form.wrongWithDisagreement().isEmpty()) {
-      return show(422, form, DecisionStage.DISAGREE, form.wrongWithDisagreement());
+    FormData formData = new FormData(sent);
+    DecisionForm form = form(security, formData);
+    if (!form.validateDisagreement().isEmpty()) {
+      return show(422, form, DecisionStage.DISAGREE, form.validateDisagreement());
     }
-    if (!TermsFields.restsOnWhatWasSeen(said)) {
-      return show(428, form, DecisionStage.DISAGREE, List.of(TermsFields.unseen()));
+    if (!CommandOptionFields.hasVersionTag(formData)) {
+      return show(
+          428, form, DecisionStage.DISAGREE, List.of(CommandOptionFields.missingVersionError()));
     }
     return OutcomePage.of(
         casework
             .meetings()
-            .on(
-                PageCallers.who(partnership, security),
+            .execute(
+                PageCallerResolver.tenantUser(partnership, security),
                 body,
                 meeting,
                 form.disagreement(),
-                TermsFields.terms(said)),
-        done -> Pages.goTo(MeetingPage.address(done.caller(), body, meeting), Done.DISAGREED),
+                CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                MeetingPage.address(done.caller(), body, meeting), FlashMessage.DISAGREED),
         (status, reasons) -> {
-          DecisionForm again = form(security, said);
+          DecisionForm again = form(security, formData);
           return show(
-              status, again, DecisionStage.DISAGREE, reasons.stream().map(again::wrong).toList());
+              status, again, DecisionStage.DISAGREE, reasons.stream().map(again::errors).toList());
         });
   }
 
@@ -148,12 +154,12 @@ public class DecisionController {
     return pages.show(
         status,
         "meetings/decision/" + stage.template(),
-        MeetingPage.below(form.meeting().caller(), form.meeting(), page.step())
+        MeetingPage.subpage(form.meeting().caller(), form.meeting(), page.step())
             .failing(!wrong.isEmpty()),
         page);
   }
 
-  private DecisionForm form(SecurityContext security, Submitted said) {
+  private DecisionForm form(SecurityContext security, FormData formData) {
     MeetingView at = callers.openMeeting(partnership, body, meeting, security);
     ItemStanding standing = at.standing().item(item).orElseThrow(NotFoundException::new);
     String reference =
@@ -161,7 +167,7 @@ public class DecisionController {
             ? at.cases().get(standing.caseId()).reference()
             : "";
     CaseView view = callers.openCase(partnership, reference, security);
-    return DecisionForm.of(at, standing, view, view.caller(), said)
+    return DecisionForm.of(at, standing, view, view.caller(), formData)
         .orElseThrow(NotFoundException::new);
   }
 }

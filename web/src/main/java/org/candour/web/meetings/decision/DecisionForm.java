@@ -9,32 +9,32 @@ import org.candour.casework.meetings.Challenge;
 import org.candour.casework.meetings.MeetingView;
 import org.candour.casework.request.Caller;
 import org.candour.criteria.Facts;
-import org.candour.engine.meetings.MeetingStanding.ItemStanding;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.progress.EscalationPosition;
 import org.candour.engine.progress.Offer;
 import org.candour.engine.progress.Offer.Act;
-import org.candour.engine.progress.OnLadder;
-import org.candour.engine.progress.ReviewStanding;
-import org.candour.engine.progress.StepStanding;
-import org.candour.form.Ask;
-import org.candour.pathway.Ladder;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
+import org.candour.form.PathwayQuestion;
+import org.candour.pathway.EscalationPath;
 import org.candour.pathway.Owner;
 import org.candour.pathway.Step;
 import org.candour.rule.Reason;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.TestView;
-import org.candour.web.cases.steps.NotAnswered;
+import org.candour.web.cases.steps.OutstandingReturnsWarning;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
-import org.candour.web.form.Line;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OptionView;
 import org.candour.web.form.Question;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
 import org.candour.web.meetings.ChallengeView;
 import org.candour.web.meetings.MeetingPage;
-import org.candour.web.shared.Addresses;
 import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
 
 /**
  * The form for a decision at a meeting: its questions, the answers so far and the resulting
@@ -44,46 +44,46 @@ record DecisionForm(
     MeetingView meeting,
     ItemStanding item,
     CaseView view,
-    ReviewStanding review,
+    ReviewStatus review,
     Step.Decision step,
     Caller caller,
-    Submitted said) {
+    FormData said) {
 
   static Optional<DecisionForm> of(
-      MeetingView meeting, ItemStanding item, CaseView view, Caller caller, Submitted said) {
+      MeetingView meeting, ItemStanding item, CaseView view, Caller caller, FormData formData) {
     return view.assessment()
         .review(item.review())
         .flatMap(
             r ->
                 r.type()
                     .step(item.step())
-                    .flatMap(DecisionForm::decided)
-                    .map(s -> new DecisionForm(meeting, item, view, r, s, caller, said)));
+                    .flatMap(DecisionForm::asDecision)
+                    .map(s -> new DecisionForm(meeting, item, view, r, s, caller, formData)));
   }
 
   /**
    * Returns the step as a decision. An endorsement of another party's decision is presented as one
    * too.
    */
-  private static Optional<Step.Decision> decided(Step step) {
-    if (step instanceof Step.Endorsement its) {
+  private static Optional<Step.Decision> asDecision(Step step) {
+    if (step instanceof Step.Endorsement endorsement) {
       return Optional.of(
           new Step.Decision(
-              its.id(),
-              its.name(),
-              its.rule(),
-              its.guard(),
-              its.limits(),
-              its.owner(),
-              its.asks(),
-              its.options(),
+              endorsement.id(),
+              endorsement.name(),
+              endorsement.rule(),
+              endorsement.guard(),
+              endorsement.limits(),
+              endorsement.owner(),
+              endorsement.asks(),
+              endorsement.options(),
               Optional.empty(),
               false));
     }
-    return step instanceof Step.Decision its ? Optional.of(its) : Optional.empty();
+    return step instanceof Step.Decision decision ? Optional.of(decision) : Optional.empty();
   }
 
-  private boolean answersOthers() {
+  private boolean isEndorsement() {
     return review.type().step(step.id()).filter(Step.Endorsement.class::isInstance).isPresent();
   }
 
@@ -93,9 +93,9 @@ record DecisionForm(
     Optional<Offer> offer = offer();
     return new DecisionPage(
         view.reference(),
-        CaseHead.name(view),
+        CaseHeader.name(view),
         step.name(),
-        at + Addresses.of("items", item.item()),
+        at + Urls.of("items", item.item()),
         at,
         ReasonView.of(step.rule()),
         item.quorum().says(),
@@ -106,7 +106,7 @@ record DecisionForm(
             caller,
             view.reference(),
             ChallengeView.mayAnswer(view)),
-        NotAnswered.of(view, item.review()),
+        OutstandingReturnsWarning.of(view, item.review()),
         offer.map(o -> ReasonView.of(o.refused())).orElse(List.of()),
         options(),
         step.option(said.text("option")).map(o -> o.label()).orElse(""),
@@ -114,19 +114,19 @@ record DecisionForm(
         said.text("basis"),
         asks().stream().map(a -> question(a, wrong)).toList(),
         review.tests().stream()
-            .map(t -> new Line(t.test().name(), TestView.words(t.finding().answer())))
+            .map(t -> new AnswerLine(t.test().name(), TestView.label(t.finding().answer())))
             .toList(),
         ballots().list(),
         ballots().rule(),
-        FieldError.with("votes", wrong),
+        FieldError.messageFor("votes", wrong),
         adoptable(),
-        ladder(),
+        escalatesTo(),
         said.text("reason"),
-        FieldError.with("reason", wrong),
+        FieldError.messageFor("reason", wrong),
         answers(),
         ballots().lines(),
         said.carried(),
-        TermsFields.of(said, asksWhy(wrong), meeting.tag(), wrong),
+        CommandOptionFields.of(said, needsOverrideReason(wrong), meeting.tag(), wrong),
         ErrorSummary.of(wrong));
   }
 
@@ -134,9 +134,9 @@ record DecisionForm(
    * Returns who settles a disagreement in this case, or the name of the escalation path if that is
    * not yet known. If this body already has the disagreement, returns who gets it next.
    */
-  private String ladder() {
+  private String escalatesTo() {
     Facts facts = view.assessment().facts();
-    return rung()
+    return escalationLevel()
         .map(at -> at.next(facts).map(next -> named(next.owner(), at.ladder())).orElse(""))
         .orElseGet(
             () ->
@@ -146,26 +146,26 @@ record DecisionForm(
                     .orElse(""));
   }
 
-  private static String named(Optional<Owner> owner, Ladder ladder) {
+  private static String named(Optional<Owner> owner, EscalationPath ladder) {
     return owner.map(Owner::name).orElse(ladder.name());
   }
 
   /** Returns the escalation level of a disagreement that this body must settle or has settled. */
-  private Optional<OnLadder> rung() {
+  private Optional<EscalationPosition> escalationLevel() {
     return review
         .step(step.id())
-        .filter(its -> isThisBody(its.takenBy(view.assessment().facts())))
-        .flatMap(StepStanding::onRung);
+        .filter(step -> isThisBody(step.takenBy(view.assessment().facts())))
+        .flatMap(StepStatus::escalationPosition);
   }
 
   private boolean isThisBody(Optional<Owner> owner) {
-    return owner.orElse(null) instanceof Owner.OfBody its
-        && its.body().equals(meeting.standing().body());
+    return owner.orElse(null) instanceof Owner.OfBody ofBody
+        && ofBody.body().equals(meeting.standing().body());
   }
 
   /** Describes the disagreement that this decision settles; empty for an ordinary decision. */
   private String settles() {
-    return rung().isEmpty()
+    return escalationLevel().isEmpty()
         ? ""
         : step.owner().name()
             + " did not agree on this, and it came to "
@@ -173,14 +173,16 @@ record DecisionForm(
             + ". What is decided here settles it.";
   }
 
-  private Ballots ballots() {
+  private BallotFields ballots() {
     Facts facts = view.assessment().facts();
-    return new Ballots(meeting, item, step.businessIn(facts), facts, said);
+    return new BallotFields(meeting, item, step.businessIn(facts), facts, said);
   }
 
   private Optional<Offer> offer() {
     Act act =
-        answersOthers() ? Act.ENDORSE : rung().isPresent() ? Act.SETTLE_DISAGREEMENT : Act.DECIDE;
+        isEndorsement()
+            ? Act.ENDORSE
+            : escalationLevel().isPresent() ? Act.SETTLE_DISAGREEMENT : Act.DECIDE;
     return review.offers().stream()
         .filter(o -> o.act() == act && o.step().equals(step.id()))
         .findFirst();
@@ -202,20 +204,20 @@ record DecisionForm(
     return step.option(said.text("option")).isPresent();
   }
 
-  private List<Ask> asks() {
+  private List<PathwayQuestion> asks() {
     return step.asks().stream()
         .filter(a -> a.applies(said.text("option"), view.assessment().facts()))
         .map(a -> a.in(view.assessment().facts()))
         .toList();
   }
 
-  private Question question(Ask ask, List<FieldError> wrong) {
+  private Question question(PathwayQuestion ask, List<FieldError> wrong) {
     return Question.of(
         FormAnswers.ANSWER + ask.field().id(), ask.field(), ask.rule(), false, said, wrong);
   }
 
   private List<Question.Pick> adoptable() {
-    return new Reports(view, item, rung().isPresent())
+    return new AdoptableReports(view, item, escalationLevel().isPresent())
         .of(said.text("option")).stream()
             .map(
                 e ->
@@ -226,31 +228,35 @@ record DecisionForm(
             .toList();
   }
 
-  private boolean asksWhy(List<FieldError> wrong) {
-    return offer().stream().flatMap(o -> o.refused().stream()).anyMatch(ReasonView::yieldsToAnybody)
+  private boolean needsOverrideReason(List<FieldError> wrong) {
+    return offer().stream()
+            .flatMap(o -> o.refused().stream())
+            .anyMatch(ReasonView::isOverridableByAnyUser)
         || wrong.stream().anyMatch(FieldError::yields);
   }
 
-  private List<Line> answers() {
-    List<Line> lines = new ArrayList<>();
+  private List<AnswerLine> answers() {
+    List<AnswerLine> lines = new ArrayList<>();
     lines.addAll(
-        Line.of(asks().stream().map(Ask::field).toList(), FormAnswers.of(asks(), said).values()));
+        AnswerLine.of(
+            asks().stream().map(PathwayQuestion::field).toList(),
+            FormAnswers.of(asks(), said).values()));
     if (said.is("basis", "report")) {
-      TermsFields.terms(said)
+      CommandOptionFields.options(said)
           .happened()
-          .ifPresent(w -> lines.add(new Line("It happened", w.words())));
+          .ifPresent(w -> lines.add(new AnswerLine("It happened", w.words())));
     }
     return lines;
   }
 
-  List<FieldError> wrong() {
+  List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
     if (!isChosen()) {
       wrong.add(notChosen());
     }
     wrong.addAll(FormAnswers.of(asks(), said).wrong());
-    wrong.addAll(ballots().wrong());
-    wrong.addAll(TermsFields.wrong(said));
+    wrong.addAll(ballots().validate());
+    wrong.addAll(CommandOptionFields.validate(said));
     return wrong;
   }
 
@@ -258,10 +264,10 @@ record DecisionForm(
     return FieldError.input("option", "Choose what is decided");
   }
 
-  List<FieldError> wrongWithDisagreement() {
-    List<FieldError> wrong = new ArrayList<>(TermsFields.overlong("reason", said));
-    wrong.addAll(ballots().wrong());
-    wrong.addAll(TermsFields.wrong(said));
+  List<FieldError> validateDisagreement() {
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength("reason", said));
+    wrong.addAll(ballots().validate());
+    wrong.addAll(CommandOptionFields.validate(said));
     if (said.text("reason").isEmpty()) {
       wrong.add(0, FieldError.input("reason", "Say what is not agreed"));
     }
@@ -269,7 +275,7 @@ record DecisionForm(
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
-  FieldError wrong(Reason reason) {
+  FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked = step.asks().stream().anyMatch(a -> a.field().id().equals(field));
     return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : ownField(field));
@@ -285,7 +291,9 @@ record DecisionForm(
 
   Command.OnMeeting command() {
     Optional<Long> adopts =
-        Optional.of(said.text("adopts")).filter(p -> p.matches("\\d{1,9}")).map(Long::valueOf);
+        Optional.of(said.text("adopts"))
+            .filter(sequenceNumber -> sequenceNumber.matches("\\d{1,9}"))
+            .map(Long::valueOf);
     return new Command.DecideItem(
         item.item(),
         said.text("option"),

@@ -1,12 +1,12 @@
 package org.candour.web.meetings.decision;
 
 import java.util.List;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.Line;
+import org.candour.web.form.FormData.HiddenField;
 import org.candour.web.form.OptionView;
 import org.candour.web.form.Question;
-import org.candour.web.form.Submitted.Carried;
-import org.candour.web.form.TermsFields;
 import org.candour.web.meetings.ChallengeView;
 import org.candour.web.shared.ReasonView;
 
@@ -38,7 +38,7 @@ public record DecisionPage(
     String chosenId,
     String basis,
     List<Question> questions,
-    List<Line> tests,
+    List<AnswerLine> tests,
     List<Ballot> ballots,
     String voting,
     String votesError,
@@ -46,10 +46,10 @@ public record DecisionPage(
     String ladder,
     String reason,
     String reasonError,
-    List<Line> answers,
-    List<Line> votes,
-    List<Carried> carried,
-    TermsFields manner,
+    List<AnswerLine> answers,
+    List<AnswerLine> votes,
+    List<HiddenField> carried,
+    CommandOptionFields manner,
     ErrorSummary wrong) {
   /** One voter's field. */
   public record Ballot(String name, String label, String sub, String cast) {}

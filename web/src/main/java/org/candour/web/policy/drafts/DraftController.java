@@ -24,14 +24,14 @@ import org.candour.casework.policy.DraftView;
 import org.candour.casework.policy.VersionView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.policy.PolicyText;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.policy.UndoPages;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.policy.DraftUndoHandler;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** The draft's overview page: what has changed, what to do next, or how to start a draft. */
@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class DraftController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
-  @Inject UndoPages undo;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject DraftUndoHandler undo;
 
   @PathParam("partnership")
   String partnership = "";
@@ -54,51 +54,51 @@ public class DraftController {
       @Context SecurityContext security) {
     return show(
         200,
-        callers.enter(partnership, security),
-        Done.words(done),
+        callers.requireCaller(partnership, security),
+        FlashMessage.textFor(done),
         List.of(),
         List.of(),
-        new Submitted(here.getQueryParameters()));
+        new FormData(here.getQueryParameters()));
   }
 
   @POST
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(sent);
-    boolean meansPart = said.is("do", "begin") && !said.text("at").isEmpty();
-    String part = PolicyAddress.part(caller, said.text("at"), said.text("rule"));
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    boolean meansPart = formData.is("do", "begin") && !formData.text("at").isEmpty();
+    String part = PolicyUrls.part(caller, formData.text("at"), formData.text("rule"));
     if (meansPart && caller.runs() && casework.drafts().open(caller.who()).isPresent()) {
-      return Pages.goTo(part);
+      return PageResponses.redirectTo(part);
     }
-    if (said.is("do", "undo")) {
+    if (formData.is("do", "undo")) {
       return undo.undo(
           caller,
-          said.text("draft"),
-          number(said.text("revision")).orElse(0),
+          formData.text("draft"),
+          number(formData.text("revision")).orElse(0),
           0,
-          said,
-          done -> Pages.goTo(PolicyAddress.draft(caller), Done.DRAFTED));
+          formData,
+          done -> PageResponses.redirectTo(PolicyUrls.draft(caller), FlashMessage.DRAFTED));
     }
-    Command.OnPolicy command = command(said);
+    Command.OnPolicy command = command(formData);
     Outcome<DraftView> outcome =
-        casework.drafts().on(caller.who(), command, TermsFields.terms(said));
-    List<ClashView> clashes =
-        outcome instanceof Outcome.Changed<DraftView> it
-            ? ClashView.all(it.now(), latest(caller))
+        casework.drafts().execute(caller.who(), command, CommandOptionFields.options(formData));
+    List<MergeConflictView> clashes =
+        outcome instanceof Outcome.Changed<DraftView> changed
+            ? MergeConflictView.all(changed.now(), updateTargetText(caller))
             : List.of();
     if (command instanceof Command.ThrowAwayDrafts && outcome instanceof Outcome.NotFound) {
-      return Pages.goTo(
-          PolicyAddress.aside(
+      return PageResponses.redirectTo(
+          PolicyUrls.aside(
               caller)); // Already discarded, by another user or by a double submission.
     }
     return OutcomePage.of(
         outcome,
         done ->
             command instanceof Command.ThrowAwayDrafts
-                ? Pages.goTo(PolicyAddress.aside(caller), Done.THROWN_AWAY)
+                ? PageResponses.redirectTo(PolicyUrls.aside(caller), FlashMessage.THROWN_AWAY)
                 : meansPart
-                    ? Pages.goTo(part)
-                    : Pages.goTo(PolicyAddress.draft(caller), Done.DRAFTED),
+                    ? PageResponses.redirectTo(part)
+                    : PageResponses.redirectTo(PolicyUrls.draft(caller), FlashMessage.DRAFTED),
         (status, reasons) ->
             show(
                 status,
@@ -108,46 +108,47 @@ public class DraftController {
                     ? reasons.stream().map(reason -> FieldError.of(reason, "")).toList()
                     : List.of(),
                 clashes,
-                said));
+                formData));
   }
 
   /** Returns the text of the version that the draft would be updated to. */
-  private String latest(Caller caller) {
+  private String updateTargetText(Caller caller) {
     return casework
         .drafts()
         .open(caller.who())
         .flatMap(DraftView::following)
-        .flatMap(version -> casework.versions().one(caller.who(), version))
+        .flatMap(version -> casework.versions().find(caller.who(), version))
         .flatMap(VersionView::policy)
         .map(PolicyText::text)
         .orElse("");
   }
 
-  private static Command.OnPolicy command(Submitted said) {
-    String draft = said.text("draft");
-    return switch (said.text("do")) {
-      case "begin" -> begin(said.text("version"));
+  private static Command.OnPolicy command(FormData formData) {
+    String draft = formData.text("draft");
+    return switch (formData.text("do")) {
+      case "begin" -> begin(formData.text("version"));
       case "begin-update" ->
-          new Command.BeginWithBundledVersion(number(said.text("bundled")).orElse(0));
+          new Command.BeginWithBundledVersion(number(formData.text("bundled")).orElse(0));
       case "aside" -> new Command.SetDraftAside(draft);
       case "throw-away" ->
           new Command.ThrowAwayDrafts(
-              said.all("draft").stream()
+              formData.all("draft").stream()
                   .distinct()
                   .collect(
-                      Collectors.toMap(id -> id, id -> number(said.text("seen-" + id)).orElse(0))));
+                      Collectors.toMap(
+                          id -> id, id -> number(formData.text("seen-" + id)).orElse(0))));
       case "take-up" -> new Command.TakeUpDraft(draft);
-      case "update" -> update(draft, said);
+      case "update" -> update(draft, formData);
       default -> throw new NotFoundException();
     };
   }
 
-  private static Command.OnPolicy update(String draft, Submitted said) {
+  private static Command.OnPolicy update(String draft, FormData formData) {
     Optional<Boolean> keeps =
-        Optional.of(said.text("keeps"))
+        Optional.of(formData.text("keeps"))
             .filter(text -> !text.isEmpty())
             .map(text -> text.equals("ours"));
-    return number(said.text("to"))
+    return number(formData.text("to"))
         .<Command.OnPolicy>map(version -> new Command.UpdateDraftTo(draft, keeps, version))
         .orElseGet(() -> new Command.UpdateDraft(draft, keeps));
   }
@@ -164,7 +165,7 @@ public class DraftController {
   }
 
   private static Optional<Integer> number(String text) {
-    return Optional.of(text).filter(it -> it.matches("[0-9]{1,6}")).map(Integer::valueOf);
+    return Optional.of(text).filter(digits -> digits.matches("[0-9]{1,6}")).map(Integer::valueOf);
   }
 
   private Response show(
@@ -172,15 +173,15 @@ public class DraftController {
       Caller caller,
       String done,
       List<FieldError> wrong,
-      List<ClashView> clashes,
-      Submitted said) {
-    if (!casework.drafts().sees(caller.who())) {
+      List<MergeConflictView> clashes,
+      FormData formData) {
+    if (!casework.drafts().maySeeDrafts(caller.who())) {
       throw new NotFoundException();
     }
     return pages.show(
         status,
         "policy/drafts/draft.vm",
-        PolicyAddress.page(caller, "Draft of your policy").failing(!wrong.isEmpty()).saying(done),
+        PolicyUrls.page(caller, "Draft of your policy").failing(!wrong.isEmpty()).withBanner(done),
         DraftPage.of(
             caller,
             casework.drafts().open(caller.who()),
@@ -189,6 +190,6 @@ public class DraftController {
             casework.templates().all(caller.who()),
             wrong,
             clashes,
-            said));
+            formData));
   }
 }

@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 import org.candour.casework.policy.DraftView;
 import org.candour.casework.policy.TemplateView;
 import org.candour.casework.policy.VersionView;
-import org.candour.casework.policy.VersionView.Stands;
+import org.candour.casework.policy.VersionView.Status;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.policy.DraftRow;
 import org.candour.casework.store.policy.RevisionRow;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
-import org.candour.web.policy.Answered;
+import org.candour.web.form.FormData;
+import org.candour.web.policy.ApprovalResponseFormatter;
 import org.candour.web.shared.Link;
 
 /**
@@ -53,8 +53,8 @@ public record DraftPage(
     String versionsPage,
     String compare,
     String sandbox,
-    List<ClashView> clashes,
-    List<Submitted.Carried> asked,
+    List<MergeConflictView> clashes,
+    List<FormData.HiddenField> asked,
     ErrorSummary wrong) {
 
   /**
@@ -62,7 +62,7 @@ public record DraftPage(
    *
    * @param undo its number, for undoing it; 0 if there is nothing to undo
    */
-  public record Saved(String what, String by, int undo, List<ChangeView> changes) {}
+  public record Saved(String what, String by, int undo, List<SentenceChangeView> changes) {}
 
   static DraftPage of(
       Caller caller,
@@ -71,42 +71,47 @@ public record DraftPage(
       List<VersionView> versions,
       List<TemplateView> templates,
       List<FieldError> wrong,
-      List<ClashView> clashes,
-      Submitted said) {
+      List<MergeConflictView> clashes,
+      FormData formData) {
     return new DraftPage(
-        PolicyAddress.draft(caller),
-        open.map(it -> it.draft().id()).orElse(""),
-        open.map(it -> "version " + it.base()).orElse(""),
-        open.map(it -> Answered.all(it.returned(), it.names())).orElse(List.of()),
-        open.map(it -> behind(it, versions)).orElse(List.of()),
+        PolicyUrls.draft(caller),
+        open.map(draftView -> draftView.draft().id()).orElse(""),
+        open.map(draftView -> "version " + draftView.base()).orElse(""),
+        open.map(
+                draftView -> ApprovalResponseFormatter.all(draftView.returned(), draftView.names()))
+            .orElse(List.of()),
+        open.map(draftView -> behind(draftView, versions)).orElse(List.of()),
         open.filter(DraftView::newer).isPresent() ? "Bring it up to date" : "Take them out",
         open.flatMap(DraftView::following).map(version -> Integer.toString(version)).orElse(""),
         caller.runs(),
         open.map(DraftPage::saves).orElse(List.of()),
         all.stream()
-            .filter(one -> one.state() == DraftRow.State.ASIDE)
-            .map(one -> Link.to(one.title(), one.id()))
+            .filter(draftRow -> draftRow.state() == DraftRow.State.ASIDE)
+            .map(draftRow -> Link.to(draftRow.title(), draftRow.id()))
             .toList(),
         versions.stream()
-            .filter(one -> one.stands() != Stands.WAITS && one.stands() != Stands.RETURNED)
+            .filter(
+                versionView ->
+                    versionView.stands() != Status.WAITS && versionView.stands() != Status.RETURNED)
             .map(DraftPage::version)
             .toList(),
         templates,
         versions.stream()
-            .filter(one -> one.stands() == Stands.WAITS)
+            .filter(versionView -> versionView.stands() == Status.WAITS)
             .map(
-                one ->
+                versionView ->
                     Link.to(
-                        "Version " + one.version(), PolicyAddress.proposal(caller, one.version())))
+                        "Version " + versionView.version(),
+                        PolicyUrls.proposal(caller, versionView.version())))
             .toList(),
-        PolicyAddress.versions(caller),
-        open.map(it -> PolicyAddress.compare(caller, it.base(), "draft")).orElse(""),
-        PolicyAddress.sandbox(caller),
+        PolicyUrls.versions(caller),
+        open.map(draftView -> PolicyUrls.compare(caller, draftView.base(), "draft")).orElse(""),
+        PolicyUrls.sandbox(caller),
         clashes,
-        said.text("at").isEmpty()
+        formData.text("at").isEmpty()
             ? List.of()
             : Stream.of("at", "rule")
-                .map(name -> new Submitted.Carried(name, said.text(name)))
+                .map(name -> new FormData.HiddenField(name, formData.text(name)))
                 .toList(),
         ErrorSummary.of(wrong));
   }
@@ -123,57 +128,63 @@ public record DraftPage(
     if (draft.newer()) {
       behind.add(
           versions.stream()
-              .filter(one -> draft.following().equals(Optional.of(one.version())))
+              .filter(versionView -> draft.following().equals(Optional.of(versionView.version())))
               .findFirst()
-              .map(DraftPage::lacks)
+              .map(DraftPage::describeMissingVersion)
               .orElse("Another version was published."));
     }
     return behind;
   }
 
-  private static String lacks(VersionView following) {
-    boolean ahead = following.stands() == Stands.SCHEDULED;
+  private static String describeMissingVersion(VersionView following) {
+    boolean ahead = following.stands() == Status.SCHEDULED;
     return "Version "
         + following.version()
         + (ahead ? " takes" : " took")
         + " effect on "
-        + Civil.words(following.from())
+        + LondonTime.format(following.from())
         + ". Its changes are not in this draft."
         + (ahead ? " If yours is to hold before that day, leave it so." : "");
   }
 
-  private static Link version(VersionView one) {
-    String words = "Version " + one.version() + ", " + one.stands().words().toLowerCase(Locale.UK);
-    return new Link(words, Integer.toString(one.version()), one.stands() == Stands.IN_FORCE);
+  private static Link version(VersionView versionView) {
+    String words =
+        "Version "
+            + versionView.version()
+            + ", "
+            + versionView.stands().label().toLowerCase(Locale.UK);
+    return new Link(
+        words, Integer.toString(versionView.version()), versionView.stands() == Status.IN_FORCE);
   }
 
   /** Returns the saved revisions, newest first. */
   private static List<Saved> saves(DraftView draft) {
     List<Saved> saves = new ArrayList<>();
-    for (RevisionRow one : draft.revisions()) {
-      if (one.kind() != RevisionRow.Kind.BEGUN && one.kind() != RevisionRow.Kind.SENT) {
+    for (RevisionRow revisionRow : draft.revisions()) {
+      if (revisionRow.kind() != RevisionRow.Kind.BEGUN
+          && revisionRow.kind() != RevisionRow.Kind.SENT) {
         saves.add(
             new Saved(
-                what(one),
-                draft.name(one) + ", " + Civil.words(one.at()),
-                one.revision(),
-                ChangeView.all(one.changes())));
+                describe(revisionRow),
+                draft.name(revisionRow) + ", " + LondonTime.format(revisionRow.at()),
+                revisionRow.revision(),
+                SentenceChangeView.all(revisionRow.changes())));
       }
     }
     Collections.reverse(saves);
     return List.copyOf(saves);
   }
 
-  private static String what(RevisionRow one) {
-    return switch (one.kind()) {
+  private static String describe(RevisionRow revisionRow) {
+    return switch (revisionRow.kind()) {
       case UNDONE -> "An earlier change undone";
       case UPDATED -> "Brought in line with the published versions";
       default ->
-          one.changes().isEmpty()
+          revisionRow.changes().isEmpty()
               ? "The text or its examples changed"
-              : one.changes().size() == 1
+              : revisionRow.changes().size() == 1
                   ? "One sentence changed"
-                  : one.changes().size() + " sentences changed";
+                  : revisionRow.changes().size() + " sentences changed";
     };
   }
 }

@@ -12,10 +12,10 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.casework.Casework;
 import org.candour.casework.request.Caller;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 
 /** Shows what a newer bundled version would change, before it is taken as a draft. */
 @Path("p/{partnership}/policy/update")
@@ -23,21 +23,21 @@ import org.candour.web.shared.Pages;
 @RequestScoped
 public class PolicyUpdateController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @GET
-  @Paced(Pace.POLICY)
+  @RateLimited(RateLimit.POLICY)
   public Response show(
       @PathParam("partnership") String partnership, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    if (!casework.drafts().sees(caller.who())) {
+    Caller caller = callers.requireCaller(partnership, security);
+    if (!casework.drafts().maySeeDrafts(caller.who())) {
       throw new NotFoundException();
     }
     boolean draftOpen = casework.drafts().open(caller.who()).isPresent();
     return pages.show(
         "policy/drafts/update.vm",
-        PolicyAddress.page(caller, "Policy update"),
+        PolicyUrls.page(caller, "Policy update"),
         casework
             .policyUpdates()
             .offer(caller.who())

@@ -18,8 +18,8 @@ public record PolicyUpdatePage(
     int bundled,
     int basedOn,
     List<String> notes,
-    List<ChangeView> changes,
-    List<ClashView> conflicts,
+    List<SentenceChangeView> changes,
+    List<MergeConflictView> conflicts,
     String draft,
     boolean runs,
     boolean draftOpen) {
@@ -29,11 +29,12 @@ public record PolicyUpdatePage(
         update.version(),
         offer.basedOn(),
         update.notes(),
-        ChangeView.all(offer.changes()),
+        SentenceChangeView.all(offer.changes()),
         update.conflicts().isEmpty()
             ? List.of()
-            : ClashView.between(update.conflicts(), offer.current().text(), update.bundled()),
-        PolicyAddress.draft(caller),
+            : MergeConflictView.between(
+                update.conflicts(), offer.current().text(), update.bundled()),
+        PolicyUrls.draft(caller),
         caller.runs(),
         draftOpen);
   }

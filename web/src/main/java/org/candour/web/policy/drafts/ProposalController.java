@@ -21,15 +21,15 @@ import org.candour.casework.policy.VersionService;
 import org.candour.casework.policy.VersionView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.policy.PolicyText;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Shows what a version awaiting approval changes, and records a second person's response. */
@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ProposalController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -48,79 +48,81 @@ public class ProposalController {
   int version;
 
   @GET
-  @Paced(Pace.POLICY)
+  @RateLimited(RateLimit.POLICY)
   public Response show(
       @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    return show(200, caller, Done.words(done), Submitted.nothing(), List.of());
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, caller, FlashMessage.textFor(done), FormData.empty(), List.of());
   }
 
   @POST
-  @Paced(Pace.POLICY)
+  @RateLimited(RateLimit.POLICY)
   public Response answer(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(sent);
-    boolean approves = said.is("answer", "approve");
-    if (!approves && !said.is("answer", "return")) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    boolean approves = formData.is("answer", "approve");
+    if (!approves && !formData.is("answer", "return")) {
       return show(
           422,
           caller,
           "",
-          said,
+          formData,
           List.of(FieldError.input("answer", "Choose whether you approve it or return it")));
     }
     Command.OnVersion command =
         approves
-            ? new Command.ApproveVersion(version, said.text("text"))
-            : new Command.ReturnVersion(version, said.text("text"), said.text("reason"));
+            ? new Command.ApproveVersion(version, formData.text("text"))
+            : new Command.ReturnVersion(version, formData.text("text"), formData.text("reason"));
     return OutcomePage.of(
-        casework.versions().on(caller.who(), command, TermsFields.terms(said)),
+        casework.versions().execute(caller.who(), command, CommandOptionFields.options(formData)),
         after ->
-            Pages.goTo(PolicyAddress.versions(caller), approves ? Done.PUBLISHED : Done.RETURNED),
+            PageResponses.redirectTo(
+                PolicyUrls.versions(caller),
+                approves ? FlashMessage.PUBLISHED : FlashMessage.RETURNED),
         (status, reasons) ->
             show(
                 status,
                 caller,
                 "",
-                said,
+                formData,
                 reasons.stream()
                     .map(r -> FieldError.of(r, r.field().filter("reason"::equals).orElse("")))
                     .toList()));
   }
 
   private Response show(
-      int status, Caller caller, String done, Submitted said, List<FieldError> wrong) {
+      int status, Caller caller, String done, FormData formData, List<FieldError> wrong) {
     VersionView view =
         casework
             .versions()
-            .one(caller.who(), version)
-            .filter(one -> one.proposed().isPresent())
+            .find(caller.who(), version)
+            .filter(versionView -> versionView.proposed().isPresent())
             .orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "policy/drafts/proposal.vm",
-        PolicyAddress.belowVersions(caller, "Version " + version)
+        PolicyUrls.belowVersions(caller, "Version " + version)
             .failing(!wrong.isEmpty())
-            .saying(done),
+            .withBanner(done),
         ProposalPage.of(
             caller,
             view,
             casework.versions().approvers(caller.who(), view.writers()).isEmpty(),
-            told(caller, view),
-            said,
+            impact(caller, view),
+            formData,
             wrong));
   }
 
-  private ProposalPage.Told told(Caller caller, VersionView view) {
+  private ProposalPage.Impact impact(Caller caller, VersionView view) {
     VersionService versions = casework.versions();
     Optional<PolicyText> before =
-        versions.one(caller.who(), view.basedOn()).flatMap(VersionView::policy);
-    return new ProposalPage.Told(
+        versions.find(caller.who(), view.basedOn()).flatMap(VersionView::policy);
+    return new ProposalPage.Impact(
         before.flatMap(was -> view.policy().map(is -> versions.between(was, is))).orElse(List.of()),
         before
             .flatMap(was -> view.policy().map(is -> versions.examplesChanged(was, is)))
             .orElse(List.of()),
-        versions.keptIn(caller.who(), view),
-        versions.undoing(caller.who(), view));
+        versions.inheritedChanges(caller.who(), view),
+        versions.revertingVersions(caller.who(), view));
   }
 }

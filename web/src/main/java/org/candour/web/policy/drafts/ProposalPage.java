@@ -4,24 +4,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.casework.policy.Approvers;
-import org.candour.casework.policy.Kept;
-import org.candour.casework.policy.Undoing;
+import org.candour.casework.policy.InheritedChanges;
+import org.candour.casework.policy.PolicyApprovers;
+import org.candour.casework.policy.RevertingVersion;
 import org.candour.casework.policy.VersionView;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.policy.ChangedSentence;
+import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
-import org.candour.config.Posted;
-import org.candour.config.ReadFramework;
+import org.candour.config.UploadContext;
 import org.candour.engine.people.ProposedVersion;
 import org.candour.framework.Framework;
-import org.candour.journal.Entry;
+import org.candour.journal.JournalEntry;
 import org.candour.rule.Sentence;
-import org.candour.time.Civil;
+import org.candour.time.LondonTime;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
-import org.candour.web.policy.Answered;
+import org.candour.web.form.FormData;
+import org.candour.web.policy.ApprovalResponseFormatter;
 import org.candour.web.policy.PolicyPage;
 
 /**
@@ -63,9 +63,9 @@ public record ProposalPage(
     String reason,
     String reasonError,
     List<String> warnings,
-    List<KeptView> kept,
-    List<UndoingView> undoing,
-    List<ChangeView> changes,
+    List<RetainedChangesView> kept,
+    List<RevertingVersionView> undoing,
+    List<SentenceChangeView> changes,
     List<String> examples,
     ErrorSummary wrong) {
 
@@ -77,66 +77,69 @@ public record ProposalPage(
    * @param kept the changes that it retains from its base version, if that was withdrawn
    * @param undoing the scheduled versions that would revert its changes
    */
-  record Told(
+  record Impact(
       List<ChangedSentence> changes,
       List<String> examples,
-      Optional<Kept> kept,
-      List<Undoing> undoing) {}
+      Optional<InheritedChanges> kept,
+      List<RevertingVersion> undoing) {}
 
   static ProposalPage of(
       Caller caller,
       VersionView view,
       boolean stuck,
-      Told told,
-      Submitted said,
+      Impact told,
+      FormData formData,
       List<FieldError> wrong) {
     ProposedVersion proposed = view.proposed().orElseThrow();
-    Entry sent = proposed.entry();
-    Optional<ReadFramework> read =
+    JournalEntry sent = proposed.entry();
+    Optional<FrameworkReadResult> read =
         view.policy()
             .map(
-                its ->
+                policyText ->
                     new FrameworkReader()
                         .read(
-                            its.text().getBytes(StandardCharsets.UTF_8),
-                            Posted.to(caller.who().partnership(), view.from())));
-    boolean waits = proposed.waits();
+                            policyText.text().getBytes(StandardCharsets.UTF_8),
+                            UploadContext.to(caller.who().partnership(), view.from())));
+    boolean waits = proposed.isPending();
     return new ProposalPage(
         view.version(),
-        view.stands().words(),
-        Civil.words(view.from()),
-        view.name(sent.stamp().by().person()) + ", " + Civil.words(sent.stamp().recorded()),
+        view.stands().label(),
+        LondonTime.format(view.from()),
+        view.name(sent.stamp().by().person()) + ", " + LondonTime.format(sent.stamp().recorded()),
         Sentence.and(proposed.sent().writers().stream().map(view::name).sorted().toList()),
-        read.flatMap(ReadFramework::framework).map(Framework::changes).orElse(""),
+        read.flatMap(FrameworkReadResult::framework).map(Framework::changes).orElse(""),
         view.noted(),
-        Answered.all(view.answers(), view.names()),
-        PolicyAddress.proposal(caller, view.version()),
-        PolicyAddress.version(caller, view.version()),
-        PolicyAddress.versions(caller),
+        ApprovalResponseFormatter.all(view.answers(), view.names()),
+        PolicyUrls.proposal(caller, view.version()),
+        PolicyUrls.version(caller, view.version()),
+        PolicyUrls.versions(caller),
         view.sha256(),
         UUID.randomUUID().toString(),
         view.approves(),
         waits && (caller.runs() || view.approves()),
-        waits && (caller.seesReadings() || view.approves()),
-        waits && stuck ? Approvers.nobody(caller.framework()) : "",
-        PolicyAddress.people(caller),
-        said.text("answer"),
-        said.text("reason"),
-        FieldError.with("reason", wrong),
-        view.policy().map(its -> warnings(its.text(), read)).orElse(List.of()),
-        KeptView.all(told.kept().stream().toList()),
-        UndoingView.all(told.undoing()),
-        ChangeView.all(told.changes()),
+        waits && (caller.maySeeAccessLog() || view.approves()),
+        waits && stuck ? PolicyApprovers.noApproverMessage(caller.framework()) : "",
+        PolicyUrls.people(caller),
+        formData.text("answer"),
+        formData.text("reason"),
+        FieldError.messageFor("reason", wrong),
+        view.policy().map(policyText -> warnings(policyText.text(), read)).orElse(List.of()),
+        RetainedChangesView.all(told.kept().stream().toList()),
+        RevertingVersionView.all(told.undoing()),
+        SentenceChangeView.all(told.changes()),
         told.examples(),
         ErrorSummary.of(wrong));
   }
 
-  private static List<String> warnings(String text, Optional<ReadFramework> read) {
+  private static List<String> warnings(String text, Optional<FrameworkReadResult> read) {
     return read.stream()
-        .flatMap(its -> PolicyPage.WarningView.all(text, its.warnings()).stream())
+        .flatMap(result -> PolicyPage.WarningView.all(text, result.warnings()).stream())
         .map(
-            one ->
-                (one.where().isEmpty() ? "" : one.where() + ": ") + one.says() + " " + one.mend())
+            warningView ->
+                (warningView.where().isEmpty() ? "" : warningView.where() + ": ")
+                    + warningView.says()
+                    + " "
+                    + warningView.mend())
         .toList();
   }
 }

@@ -11,21 +11,21 @@ public record VersionsComparedPage(
     String title,
     String from,
     String to,
-    List<ChangeView> changes,
+    List<SentenceChangeView> changes,
     String action,
     List<Link> choices) {
   static VersionsComparedPage of(
       Caller caller,
-      ComparedTexts.Text older,
-      ComparedTexts.Text newer,
+      ComparablePolicyTexts.Text older,
+      ComparablePolicyTexts.Text newer,
       List<ChangedSentence> changes,
       List<Link> choices) {
     return new VersionsComparedPage(
-        Sentence.start(older.name()) + " and " + newer.name(),
+        Sentence.capitalise(older.name()) + " and " + newer.name(),
         older.key(),
         newer.key(),
-        ChangeView.all(changes),
-        PolicyAddress.versions(caller) + "/compare",
+        SentenceChangeView.all(changes),
+        PolicyUrls.versions(caller) + "/compare",
         choices);
   }
 }

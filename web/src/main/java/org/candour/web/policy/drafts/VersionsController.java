@@ -18,18 +18,18 @@ import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.policy.VersionView;
 import org.candour.casework.request.Caller;
-import org.candour.config.Posted;
-import org.candour.config.form.ReadDraft;
-import org.candour.edge.Pace;
-import org.candour.edge.Paced;
+import org.candour.config.UploadContext;
+import org.candour.config.form.ParsedDraft;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
 import org.candour.web.policy.PolicyPage;
-import org.candour.web.shared.Done;
-import org.candour.web.shared.PageCallers;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and shows the versions of a policy, and withdraws one that has not yet taken effect. */
@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class VersionsController {
   @Inject Casework casework;
-  @Inject PageCallers callers;
-  @Inject Pages pages;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -47,77 +47,79 @@ public class VersionsController {
   @GET
   public Response all(
       @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+    Caller caller = callers.requireCaller(partnership, security);
     return pages.show(
         "policy/drafts/versions.vm",
-        PolicyAddress.page(caller, "Versions").saying(Done.words(done)),
+        PolicyUrls.page(caller, "Versions").withBanner(FlashMessage.textFor(done)),
         VersionsPage.of(
             caller,
             casework.versions().all(caller.who()),
             casework.templates().all(caller.who()),
-            new ComparedTexts(casework, caller).choices()));
+            new ComparablePolicyTexts(casework, caller).choices()));
   }
 
   /** Shows any version in plain language, including one awaiting approval. */
   @GET
   @Path("{version: \\d{1,6}}")
-  @Paced(Pace.POLICY)
-  public Response one(@PathParam("version") int version, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
+  @RateLimited(RateLimit.POLICY)
+  public Response show(@PathParam("version") int version, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
     VersionView view = version(caller, version);
     String text = view.policy().orElseThrow(NotFoundException::new).text();
-    ReadDraft read = ReadDraft.of(text, Posted.to(caller.who().partnership(), view.from()));
+    ParsedDraft read =
+        ParsedDraft.of(text, UploadContext.to(caller.who().partnership(), view.from()));
     return pages.show(
         "policy/policy.vm",
-        PolicyAddress.belowVersions(caller, "Version " + version),
+        PolicyUrls.belowVersions(caller, "Version " + version),
         PolicyPage.of(
             read.policy().orElseThrow(NotFoundException::new),
-            view.stands().words() + ".",
+            view.stands().label() + ".",
             PolicyPage.WarningView.all(text, read.warnings())));
   }
 
   private VersionView version(Caller caller, int version) {
-    return casework.versions().one(caller.who(), version).orElseThrow(NotFoundException::new);
+    return casework.versions().find(caller.who(), version).orElseThrow(NotFoundException::new);
   }
 
   @GET
   @Path("{version: \\d{1,6}}/withdrawal")
-  @Paced(Pace.POLICY)
+  @RateLimited(RateLimit.POLICY)
   public Response withdrawal(@PathParam("version") int version, @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    return withdrawal(200, caller, version, Submitted.nothing(), List.of());
+    Caller caller = callers.requireCaller(partnership, security);
+    return withdrawal(200, caller, version, FormData.empty(), List.of());
   }
 
   @POST
   @Path("{version: \\d{1,6}}/withdrawal")
-  @Paced(Pace.POLICY)
+  @RateLimited(RateLimit.POLICY)
   public Response withdraw(
       @PathParam("version") int version,
       MultivaluedMap<String, String> sent,
       @Context SecurityContext security) {
-    Caller caller = callers.enter(partnership, security);
-    Submitted said = new Submitted(sent);
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
     return OutcomePage.of(
         casework
             .versions()
-            .on(
+            .execute(
                 caller.who(),
-                new Command.WithdrawVersion(version, said.text("reason")),
-                TermsFields.terms(said)),
-        done -> Pages.goTo(PolicyAddress.versions(caller), Done.VERSION_WITHDRAWN),
+                new Command.WithdrawVersion(version, formData.text("reason")),
+                CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(PolicyUrls.versions(caller), FlashMessage.VERSION_WITHDRAWN),
         (status, reasons) ->
             withdrawal(
                 status,
                 caller,
                 version,
-                said,
+                formData,
                 reasons.stream()
                     .map(r -> FieldError.of(r, r.field().filter("reason"::equals).orElse("")))
                     .toList()));
   }
 
   private Response withdrawal(
-      int status, Caller caller, int version, Submitted said, List<FieldError> wrong) {
+      int status, Caller caller, int version, FormData formData, List<FieldError> wrong) {
     if (!caller.runs()) {
       throw new NotFoundException();
     }
@@ -125,8 +127,12 @@ public class VersionsController {
     return pages.show(
         status,
         "policy/drafts/withdrawal.vm",
-        PolicyAddress.belowVersions(caller, "Withdraw version " + version)
-            .failing(!wrong.isEmpty()),
-        WithdrawalPage.of(caller, view, casework.versions().keep(caller.who(), view), said, wrong));
+        PolicyUrls.belowVersions(caller, "Withdraw version " + version).failing(!wrong.isEmpty()),
+        VersionWithdrawalPage.of(
+            caller,
+            view,
+            casework.versions().survivingChanges(caller.who(), view),
+            formData,
+            wrong));
   }
 }

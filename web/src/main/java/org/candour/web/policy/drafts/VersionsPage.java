@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.candour.casework.policy.TemplateView;
 import org.candour.casework.policy.VersionView;
-import org.candour.casework.policy.VersionView.Stands;
+import org.candour.casework.policy.VersionView.Status;
 import org.candour.casework.request.Caller;
 import org.candour.casework.store.opening.SandboxId;
 import org.candour.engine.people.ProposedVersion;
 import org.candour.rule.Sentence;
-import org.candour.time.Civil;
-import org.candour.web.policy.Answered;
+import org.candour.time.LondonTime;
+import org.candour.web.policy.ApprovalResponseFormatter;
 import org.candour.web.shared.Link;
 
 /**
@@ -49,60 +49,66 @@ public record VersionsPage(
 
   static VersionsPage of(
       Caller caller, List<VersionView> all, List<TemplateView> templates, List<Link> choices) {
-    String came = came(caller, templates);
+    String came = origin(caller, templates);
     return new VersionsPage(
-        all.stream().map(one -> row(caller, one, all, came)).toList(),
-        PolicyAddress.versions(caller) + "/compare",
+        all.stream().map(versionView -> row(caller, versionView, all, came)).toList(),
+        PolicyUrls.versions(caller) + "/compare",
         choices,
         oldest(all, choices),
-        PolicyAddress.draft(caller),
+        PolicyUrls.draft(caller),
         caller.runs());
   }
 
   /** Returns the oldest version or, if there is only one, the next available choice. */
   private static String oldest(List<VersionView> all, List<Link> choices) {
-    List<VersionView> texts = all.stream().filter(one -> one.policy().isPresent()).toList();
+    List<VersionView> texts =
+        all.stream().filter(versionView -> versionView.policy().isPresent()).toList();
     return texts.size() > 1
         ? Integer.toString(texts.get(texts.size() - 1).version())
         : choices.stream().skip(1).findFirst().map(Link::href).orElse("");
   }
 
   /** Describes the origin of versions that were never sent for approval. */
-  private static String came(Caller caller, List<TemplateView> templates) {
-    return SandboxId.is(caller.who().partnership())
+  private static String origin(Caller caller, List<TemplateView> templates) {
+    return SandboxId.isSandbox(caller.who().partnership())
         ? "Copied from your policy for this sandbox"
         : templates.stream()
             .filter(TemplateView::begun)
             .findFirst()
-            .map(one -> "Begun with the template “" + one.name() + "”")
+            .map(templateView -> "Begun with the template “" + templateView.name() + "”")
             .orElse("Shipped with the service");
   }
 
-  private static Row row(Caller caller, VersionView one, List<VersionView> all, String came) {
+  private static Row row(
+      Caller caller, VersionView versionView, List<VersionView> all, String came) {
     return new Row(
-        one.version(),
-        one.policy().isPresent() ? PolicyAddress.version(caller, one.version()) : "",
-        one.stands().words(),
-        colour(one.stands()),
-        from(one),
-        one.proposed().map(proposed -> by(proposed, one)).orElse(came)
-            + withdrawn(one)
-            + madeFromWithdrawn(one, all),
-        one.proposed().isPresent() ? PolicyAddress.proposal(caller, one.version()) : "",
-        one.withdraws() ? PolicyAddress.version(caller, one.version()) + "/withdrawal" : "",
-        one.isAhead() || one.stands() == Stands.IN_FORCE,
-        caller.runs() && one.stands() == Stands.IN_FORCE
-            ? PolicyAddress.version(caller, one.version()) + "/cases"
+        versionView.version(),
+        versionView.policy().isPresent() ? PolicyUrls.version(caller, versionView.version()) : "",
+        versionView.stands().label(),
+        colour(versionView.stands()),
+        from(versionView),
+        versionView.proposed().map(proposed -> by(proposed, versionView)).orElse(came)
+            + withdrawn(versionView)
+            + madeFromWithdrawn(versionView, all),
+        versionView.proposed().isPresent()
+            ? PolicyUrls.proposal(caller, versionView.version())
+            : "",
+        versionView.withdraws()
+            ? PolicyUrls.version(caller, versionView.version()) + "/withdrawal"
+            : "",
+        versionView.isAhead() || versionView.stands() == Status.IN_FORCE,
+        caller.runs() && versionView.stands() == Status.IN_FORCE
+            ? PolicyUrls.version(caller, versionView.version()) + "/cases"
             : "");
   }
 
-  private static String from(VersionView one) {
-    return switch (one.stands()) {
+  private static String from(VersionView versionView) {
+    return switch (versionView.stands()) {
           case WITHDRAWN, RETURNED -> "Was to hold from ";
           case WAITS -> "To hold from ";
           case SCHEDULED, IN_FORCE, REPLACED -> "From ";
         }
-        + Civil.words(one.from());
+        + LondonTime.format(versionView.from());
   }
 
   private static String by(ProposedVersion proposed, VersionView view) {
@@ -120,8 +126,8 @@ public record VersionsPage(
   }
 
   private static String withdrawn(VersionView view) {
-    List<String> became = Answered.all(view.answers(), view.names());
-    return view.stands() == Stands.WITHDRAWN && !became.isEmpty()
+    List<String> became = ApprovalResponseFormatter.all(view.answers(), view.names());
+    return view.stands() == Status.WITHDRAWN && !became.isEmpty()
         ? ". " + became.get(became.size() - 1)
         : "";
   }
@@ -130,12 +136,14 @@ public record VersionsPage(
     return view.isAhead()
             && all.stream()
                 .anyMatch(
-                    one -> one.version() == view.madeFrom() && one.stands() == Stands.WITHDRAWN)
+                    versionView ->
+                        versionView.version() == view.madeFrom()
+                            && versionView.stands() == Status.WITHDRAWN)
         ? ". It has the changes of version " + view.madeFrom() + " too"
         : "";
   }
 
-  private static String colour(Stands stands) {
+  private static String colour(Status stands) {
     return switch (stands) {
       case IN_FORCE -> "green";
       case SCHEDULED -> "blue";

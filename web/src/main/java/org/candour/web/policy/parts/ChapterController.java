@@ -11,18 +11,18 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
-import org.candour.config.plain.Chapter;
-import org.candour.web.form.Submitted;
+import org.candour.config.plain.PolicyChapter;
+import org.candour.web.form.FormData;
 import org.candour.web.shared.Link;
-import org.candour.web.shared.Pages;
+import org.candour.web.shared.PageResponses;
 
 /** Shows the draft chapter by chapter, and searches all chapters. */
 @Path("p/{partnership}/policy/draft/chapters")
 @Controller
 @RequestScoped
 public class ChapterController {
-  @Inject DraftDoor door;
-  @Inject Pages pages;
+  @Inject DraftLoader door;
+  @Inject PageResponses pages;
 
   @PathParam("partnership")
   String partnership = "";
@@ -30,7 +30,7 @@ public class ChapterController {
   @GET
   public Response all(@Context UriInfo here, @Context SecurityContext security) {
     OpenDraft draft = door.open(partnership, security);
-    String wanted = new Submitted(here.getQueryParameters()).text("q");
+    String wanted = new FormData(here.getQueryParameters()).text("q");
     return pages.show(
         "policy/parts/chapters.vm",
         draft.page("Change your policy"),
@@ -39,18 +39,21 @@ public class ChapterController {
 
   @GET
   @Path("{chapter}")
-  public Response one(@PathParam("chapter") String id, @Context SecurityContext security) {
+  public Response show(@PathParam("chapter") String id, @Context SecurityContext security) {
     OpenDraft draft = door.open(partnership, security);
-    Chapter chapter =
+    PolicyChapter chapter =
         draft
             .read()
             .policy()
             .flatMap(
-                policy -> policy.chapters().stream().filter(one -> one.id().equals(id)).findFirst())
+                policy ->
+                    policy.chapters().stream()
+                        .filter(policyChapter -> policyChapter.id().equals(id))
+                        .findFirst())
             .orElseThrow(NotFoundException::new);
     return pages.show(
         "policy/parts/chapter.vm",
-        draft.page(chapter.title(), Link.to("Chapters", draft.chapters())),
+        draft.page(chapter.title(), Link.to("Chapters", draft.chaptersUrl())),
         ChapterPage.of(draft, chapter));
   }
 }

@@ -3,12 +3,12 @@ package org.candour.web.policy.parts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.candour.config.defect.Defect;
-import org.candour.config.form.PartWords;
-import org.candour.config.plain.Chapter;
-import org.candour.config.plain.Clause;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.form.PolicySectionActions;
 import org.candour.config.plain.PolicyChanges.Changed;
-import org.candour.config.plain.Statement;
+import org.candour.config.plain.PolicyChapter;
+import org.candour.config.plain.PolicyClause;
+import org.candour.config.plain.PolicyStatement;
 import org.candour.web.policy.PolicyPage;
 import org.candour.web.policy.PolicyPage.RuleNote;
 import org.candour.web.shared.Link;
@@ -43,51 +43,60 @@ public record ChapterPage(
   /** The sentences based on one rule. */
   public record ClauseView(List<SentenceView> sentences, List<RuleNote> rules) {}
 
-  static ChapterPage of(OpenDraft draft, Chapter chapter) {
-    Writer writer = new Writer(draft, draft.changes(), new ArrayList<>(draft.defects()));
+  static ChapterPage of(OpenDraft draft, PolicyChapter chapter) {
+    SectionMapper writer =
+        new SectionMapper(draft, draft.changes(), new ArrayList<>(draft.defects()));
     List<SectionView> sections = new ArrayList<>();
     writer.sections(chapter, sections);
     List<String> left =
         writer.defects().stream()
             .filter(defect -> SentenceView.within(defect.place().path(), chapter.at()))
-            .map(defect -> draft.plain().line(defect))
+            .map(defect -> draft.plainChecks().line(defect))
             .toList();
-    return new ChapterPage(chapter.title(), draft.chapters(), sections, left);
+    return new ChapterPage(chapter.title(), draft.chaptersUrl(), sections, left);
   }
 
   /**
    * Maps the sections, showing each validation error once, at the first sentence that covers its
    * path.
    */
-  private record Writer(OpenDraft draft, List<Changed> changes, List<Defect> defects) {
-    void sections(Chapter chapter, List<SectionView> into) {
+  private record SectionMapper(
+      OpenDraft draft, List<Changed> changes, List<FrameworkError> defects) {
+    void sections(PolicyChapter chapter, List<SectionView> into) {
       into.add(section(chapter));
       chapter.chapters().forEach(below -> sections(below, into));
     }
 
-    private SectionView section(Chapter chapter) {
-      PartWords part = PartWords.of(draft.read().text().orElseThrow(), chapter.at());
+    private SectionView section(PolicyChapter chapter) {
+      PolicySectionActions part =
+          PolicySectionActions.of(draft.read().text().orElseThrow(), chapter.at());
       return new SectionView(
           chapter.id(),
           chapter.title(),
           chapter.clauses().stream().map(this::clause).toList(),
-          part.asked() ? draft.part(chapter.at(), "") : "",
-          part.removable() ? draft.removal(chapter.at()) : "",
+          part.hasForm() ? draft.sectionUrl(chapter.at(), "") : "",
+          part.removable() ? draft.removalUrl(chapter.at()) : "",
           part.adds().stream()
-              .map(add -> Link.to("Add " + add.what(), draft.adding(add.at())))
+              .map(add -> Link.to("Add " + add.what(), draft.addUrl(add.at())))
               .toList());
     }
 
-    private ClauseView clause(Clause clause) {
+    private ClauseView clause(PolicyClause clause) {
       List<SentenceView> sentences = new ArrayList<>();
       String topic = "";
-      for (Statement one : clause.statements()) {
+      for (PolicyStatement policyStatement : clause.statements()) {
         SentenceView view =
             SentenceView.of(
-                draft, clause, one, one.topic().equals(topic) ? "" : one.topic(), changes, defects);
-        defects.removeIf(defect -> SentenceView.within(defect.place().path(), one.at()));
+                draft,
+                clause,
+                policyStatement,
+                policyStatement.topic().equals(topic) ? "" : policyStatement.topic(),
+                changes,
+                defects);
+        defects.removeIf(
+            defect -> SentenceView.within(defect.place().path(), policyStatement.at()));
         sentences.add(view);
-        topic = one.topic();
+        topic = policyStatement.topic();
       }
       List<RuleNote> rules = new ArrayList<>();
       rules.add(PolicyPage.note(clause.rule()));
@@ -97,7 +106,7 @@ public record ChapterPage(
   }
 
   /** Whether the text contains all the search words. */
-  static boolean has(String text, String wanted) {
+  static boolean containsAllWords(String text, String wanted) {
     String plain = text.toLowerCase(Locale.UK);
     return List.of(wanted.toLowerCase(Locale.UK).split("\\s+", -1)).stream()
         .allMatch(plain::contains);

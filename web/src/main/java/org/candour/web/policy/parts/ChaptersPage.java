@@ -3,9 +3,9 @@ package org.candour.web.policy.parts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.plain.Chapter;
-import org.candour.config.plain.Clause;
-import org.candour.config.plain.Statement;
+import org.candour.config.plain.PolicyChapter;
+import org.candour.config.plain.PolicyClause;
+import org.candour.config.plain.PolicyStatement;
 
 /**
  * View model of the draft's chapters and any search results.
@@ -19,70 +19,78 @@ public record ChaptersPage(
     String wanted,
     boolean unreadable,
     List<ChapterLine> chapters,
-    List<Found> found,
+    List<SearchHit> found,
     String another,
     String names) {
   /** A chapter with its counts of changes and errors. */
   public record ChapterLine(String title, String href, String notes) {}
 
   /** A matching sentence. */
-  public record Found(String chapter, String says, String href) {}
+  public record SearchHit(String chapter, String says, String href) {}
 
   static ChaptersPage of(OpenDraft draft, String wanted) {
-    List<Chapter> chapters =
+    List<PolicyChapter> chapters =
         draft.read().policy().map(policy -> policy.chapters()).orElse(List.of());
     return new ChaptersPage(
-        draft.chapters(),
-        draft.home(),
+        draft.chaptersUrl(),
+        draft.url(),
         wanted,
         draft.read().text().isEmpty() || draft.read().policy().isEmpty(),
         chapters.stream().map(chapter -> line(draft, chapter)).toList(),
         wanted.isEmpty() ? List.of() : found(draft, chapters, wanted),
-        draft.home() + "/another-review",
-        draft.part("", ""));
+        draft.url() + "/another-review",
+        draft.sectionUrl("", ""));
   }
 
-  private static ChapterLine line(OpenDraft draft, Chapter chapter) {
+  private static ChapterLine line(OpenDraft draft, PolicyChapter chapter) {
     List<String> ids = ids(chapter);
     long changed =
         draft.changes().stream()
-            .filter(one -> one.chapters().stream().anyMatch(ids::contains))
+            .filter(otherChanged -> otherChanged.chapters().stream().anyMatch(ids::contains))
             .count();
     long wrong =
         draft.defects().stream()
             .filter(defect -> SentenceView.within(defect.place().path(), chapter.at()))
             .count();
     List<String> notes = new ArrayList<>();
-    said(changed, "sentence differs", "sentences differ").ifPresent(notes::add);
-    said(wrong, "thing is wrong", "things are wrong").ifPresent(notes::add);
+    countPhrase(changed, "sentence differs", "sentences differ").ifPresent(notes::add);
+    countPhrase(wrong, "thing is wrong", "things are wrong").ifPresent(notes::add);
     return new ChapterLine(
-        chapter.title(), draft.chapters() + "/" + chapter.id(), String.join(", ", notes));
+        chapter.title(), draft.chaptersUrl() + "/" + chapter.id(), String.join(", ", notes));
   }
 
-  private static Optional<String> said(long count, String one, String several) {
-    return count == 0 ? Optional.empty() : Optional.of(count + " " + (count == 1 ? one : several));
+  private static Optional<String> countPhrase(long count, String singular, String several) {
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(count + " " + (count == 1 ? singular : several));
   }
 
-  private static List<String> ids(Chapter chapter) {
+  private static List<String> ids(PolicyChapter chapter) {
     List<String> ids = new ArrayList<>(List.of(chapter.id()));
     chapter.chapters().forEach(below -> ids.addAll(ids(below)));
     return ids;
   }
 
-  private static List<Found> found(OpenDraft draft, List<Chapter> chapters, String wanted) {
-    List<Found> found = new ArrayList<>();
+  private static List<SearchHit> found(
+      OpenDraft draft, List<PolicyChapter> chapters, String wanted) {
+    List<SearchHit> found = new ArrayList<>();
     chapters.forEach(chapter -> found(draft, chapter, wanted, found));
     return found;
   }
 
-  private static void found(OpenDraft draft, Chapter chapter, String wanted, List<Found> found) {
-    for (Clause clause : chapter.clauses()) {
-      for (Statement one : clause.statements()) {
-        String whole = one.topic() + " " + String.join(" ", one.lines().toList());
+  private static void found(
+      OpenDraft draft, PolicyChapter chapter, String wanted, List<SearchHit> found) {
+    for (PolicyClause clause : chapter.clauses()) {
+      for (PolicyStatement policyStatement : clause.statements()) {
+        String whole =
+            policyStatement.topic() + " " + String.join(" ", policyStatement.lines().toList());
         String about = chapter.title() + " " + whole + " " + clause.rule().says();
-        if (ChapterPage.has(about, wanted)) {
+        if (ChapterPage.containsAllWords(about, wanted)) {
           found.add(
-              new Found(chapter.title(), whole, draft.part(one.at(), clause.rule().id().value())));
+              new SearchHit(
+                  chapter.title(),
+                  whole,
+                  draft.sectionUrl(policyStatement.at(), clause.rule().id().value())));
         }
       }
     }

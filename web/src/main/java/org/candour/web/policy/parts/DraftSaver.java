@@ -12,17 +12,17 @@ import org.candour.casework.Casework;
 import org.candour.casework.command.Command;
 import org.candour.casework.command.Outcome;
 import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.request.PolicyTextService;
 import org.candour.casework.store.policy.PolicyText;
-import org.candour.config.form.Manuscript;
-import org.candour.config.form.PlainChecks;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.plain.PlainPolicy;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.form.Submitted;
-import org.candour.web.form.TermsFields;
-import org.candour.web.policy.SeenRevision;
-import org.candour.web.shared.Pages;
+import org.candour.web.policy.DraftRevisionToken;
+import org.candour.web.shared.PageResponses;
 
 /**
  * Saves a form's edit by merging it from the revision that the form was based on into the newest
@@ -31,11 +31,11 @@ import org.candour.web.shared.Pages;
 @ApplicationScoped
 public class DraftSaver {
   @Inject Casework casework;
-  @Inject DraftDoor door;
+  @Inject DraftLoader door;
 
   /** Returns the revision that a form was based on. */
-  static int seen(OpenDraft draft, Submitted said) {
-    return SeenRevision.in(said.text("revision"), draft.draft().draft());
+  static int baseRevision(OpenDraft draft, FormData formData) {
+    return DraftRevisionToken.parse(formData.text("revision"), draft.draft().draft());
   }
 
   /** Returns the draft's texts at a revision. */
@@ -46,21 +46,21 @@ public class DraftSaver {
         .orElseThrow(NotFoundException::new);
   }
 
-  Manuscript text(OpenDraft draft, int seen) {
-    return Manuscript.of(policy(draft, seen).text()).orElseThrow(NotFoundException::new);
+  EditablePolicy text(OpenDraft draft, int seen) {
+    return EditablePolicy.of(policy(draft, seen).text()).orElseThrow(NotFoundException::new);
   }
 
   /** Saves a new policy text, leaving the examples unchanged. */
   Response save(
       OpenDraft draft,
-      Submitted said,
+      FormData formData,
       String text,
       IntFunction<String> done,
       BiFunction<Integer, List<FieldError>, Response> again) {
     return save(
         draft,
-        said,
-        new PolicyText(text, policy(draft, seen(draft, said)).examples()),
+        formData,
+        new PolicyText(text, policy(draft, baseRevision(draft, formData)).examples()),
         done,
         again);
   }
@@ -73,27 +73,27 @@ public class DraftSaver {
    */
   Response save(
       OpenDraft draft,
-      Submitted said,
+      FormData formData,
       PolicyText policy,
       IntFunction<String> done,
       BiFunction<Integer, List<FieldError>, Response> again) {
     Outcome<DraftView> outcome =
         casework
             .drafts()
-            .on(
+            .execute(
                 draft.caller().who(),
                 new Command.ReviseDraft(
                     draft.draft().draft().id(),
-                    seen(draft, said),
+                    baseRevision(draft, formData),
                     policy.text(),
                     policy.examples()),
-                TermsFields.terms(said));
+                CommandOptionFields.options(formData));
     if (outcome instanceof Outcome.Changed<DraftView> quicker) {
-      return again.apply(409, errors(draft, quicker.now(), seen(draft, said)));
+      return again.apply(409, conflictErrors(draft, quicker.now(), baseRevision(draft, formData)));
     }
     return OutcomePage.of(
         outcome,
-        now -> Pages.goTo(done.apply(now.draft().revision())),
+        now -> PageResponses.redirectTo(done.apply(now.draft().revision())),
         (status, reasons) ->
             again.apply(
                 status, reasons.stream().map(reason -> FieldError.of(reason, "")).toList()));
@@ -103,18 +103,18 @@ public class DraftSaver {
    * Describes each merge conflict: who changed the section while the form was open, and what it
    * says now.
    */
-  private List<FieldError> errors(OpenDraft draft, DraftView now, int seen) {
+  private List<FieldError> conflictErrors(OpenDraft draft, DraftView now, int seen) {
     String newest = text(draft, now.draft().revision()).yaml();
     Optional<PlainPolicy> policy = door.read(draft.caller(), newest).policy();
-    PlainChecks plain = PlainChecks.of(newest);
+    FormErrorFormatter plain = FormErrorFormatter.of(newest);
     return now.clashes().stream()
         .map(
             clash ->
-                who(draft, now, seen, clash.path())
+                lastEditor(draft, now, seen, clash.path())
                     + " changed this while you had it open. "
                     + (clash.newest().isEmpty()
                         ? "It was taken out."
-                        : "It is now: “" + says(policy, clash, plain) + "”.")
+                        : "It is now: “" + currentWording(policy, clash, plain) + "”.")
                     + " What you entered is still here. Save it to have yours, or leave the page to"
                     + " keep what it is now.")
         .distinct()
@@ -122,23 +122,26 @@ public class DraftSaver {
         .toList();
   }
 
-  private static String says(
-      Optional<PlainPolicy> policy, PolicyTexts.Clash clash, PlainChecks plain) {
-    List<String> sentences = policy.map(its -> its.saying(clash.path())).orElse(List.of());
+  private static String currentWording(
+      Optional<PlainPolicy> policy,
+      PolicyTextService.MergeConflict clash,
+      FormErrorFormatter plain) {
+    List<String> sentences =
+        policy.map(plainPolicy -> plainPolicy.sentencesAbout(clash.path())).orElse(List.of());
     return sentences.isEmpty()
         ? plain.value(clash.newest())
         : String.join(" ", sentences).replaceFirst("\\.$", "");
   }
 
   /** Returns the name of the user who last changed a section after the given revision. */
-  private String who(OpenDraft draft, DraftView now, int seen, String path) {
+  private String lastEditor(OpenDraft draft, DraftView now, int seen, String path) {
     for (int number = now.draft().revision(); number > seen; number--) {
       int at = number;
-      if (!standing(draft, at, path).equals(standing(draft, at - 1, path))) {
+      if (!valueAt(draft, at, path).equals(valueAt(draft, at - 1, path))) {
         return now.revisions().stream()
-            .filter(one -> one.revision() == at)
+            .filter(revisionRow -> revisionRow.revision() == at)
             .findFirst()
-            .filter(one -> !one.by().equals(draft.caller().who().person()))
+            .filter(revisionRow -> !revisionRow.by().equals(draft.caller().who().person()))
             .map(now::name)
             .orElse("You, in another window,");
       }
@@ -146,7 +149,7 @@ public class DraftSaver {
     return now.name(now.newest());
   }
 
-  private Optional<Object> standing(OpenDraft draft, int revision, String path) {
+  private Optional<Object> valueAt(OpenDraft draft, int revision, String path) {
     return text(draft, revision).layout().value(path);
   }
 }

@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.config.example.Result;
-import org.candour.config.form.Manuscript;
-import org.candour.config.form.Pick;
-import org.candour.config.form.PlainChecks;
-import org.candour.config.mending.ExampleFaults;
-import org.candour.config.mending.ExampleMending;
+import org.candour.config.example.ExampleResult;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.form.PolicyFormOption;
+import org.candour.config.mending.BrokenExampleGroup;
+import org.candour.config.mending.ExampleFixer;
+import org.candour.config.mending.ExampleProblems;
+import org.candour.config.mending.ExampleRemoval;
 import org.candour.config.mending.ExampleTitles;
-import org.candour.config.mending.ExamplesOut;
-import org.candour.config.mending.Failing;
-import org.candour.config.mending.InsteadOf;
-import org.candour.config.mending.LostExamples;
+import org.candour.config.mending.FailingExampleGroup;
+import org.candour.config.mending.ReferenceReplacement;
 import org.candour.framework.Framework;
 import org.candour.rule.Rule;
 
@@ -45,42 +45,48 @@ public record ExampleGroup(
     int more,
     boolean comes,
     String wanted,
-    List<Pick> instead,
+    List<PolicyFormOption> instead,
     boolean without,
     int out) {
   private static final int SHOWN = 5;
 
   /** A draft with the results of its examples, from which the groups are derived. */
-  record Asked(OpenDraft draft, Framework framework, String yaml, ExampleFaults faults) {
-    private Manuscript text() {
+  record Results(OpenDraft draft, Framework framework, String yaml, ExampleProblems faults) {
+    private EditablePolicy text() {
       return draft.read().text().orElseThrow();
     }
 
     /** Returns the examples that refer to removed definitions. */
-    List<LostExamples> lost() {
-      return LostExamples.groups(faults.defects(), yaml, draft.base().text(), text());
+    List<BrokenExampleGroup> orphaned() {
+      return BrokenExampleGroup.groups(faults.defects(), yaml, draft.base().text(), text());
     }
 
     /** Returns the other failing examples, grouped by the rule that changed their outcome. */
-    List<Failing> failing() {
+    List<FailingExampleGroup> failing() {
       Set<String> lost =
-          lost().stream().flatMap(one -> one.examples().stream()).collect(Collectors.toSet());
-      List<Result> others =
+          orphaned().stream()
+              .flatMap(brokenExampleGroup -> brokenExampleGroup.examples().stream())
+              .collect(Collectors.toSet());
+      List<ExampleResult> others =
           faults.failing().stream()
-              .filter(one -> lost.stream().noneMatch(at -> isIn(one.place().path(), at)))
+              .filter(
+                  exampleResult ->
+                      lost.stream().noneMatch(at -> isIn(exampleResult.place().path(), at)))
               // An example that continues from such an example is fixed along with it.
-              .filter(one -> lost.stream().noneMatch(at -> isIn(one.barred().orElse(""), at)))
+              .filter(
+                  exampleResult ->
+                      lost.stream().noneMatch(at -> isIn(exampleResult.barred().orElse(""), at)))
               .toList();
-      return Failing.groups(others, changed());
+      return FailingExampleGroup.groups(others, changedRules());
     }
 
     private static boolean isIn(String path, String example) {
       return path.equals(example) || path.startsWith(example + ".");
     }
 
-    private List<String> changed() {
+    private List<String> changedRules() {
       return draft.changes().stream()
-          .map(one -> one.rule())
+          .map(changed -> changed.rule())
           .filter(rule -> !rule.isEmpty())
           .distinct()
           .toList();
@@ -90,67 +96,80 @@ public record ExampleGroup(
      * Returns the examples text with a fix applied to one group, or unchanged if the fix does not
      * apply.
      */
-    String mended(String group, String how, String other) {
-      Optional<Failing> failing =
-          failing().stream().filter(one -> id(one).equals(group)).findFirst();
-      Optional<LostExamples> lost =
-          lost().stream().filter(one -> id(one).equals(group)).findFirst();
-      ExampleMending mending = new ExampleMending(framework, yaml);
+    String applyFix(String group, String how, String other) {
+      Optional<FailingExampleGroup> failing =
+          failing().stream()
+              .filter(failingExampleGroup -> id(failingExampleGroup).equals(group))
+              .findFirst();
+      Optional<BrokenExampleGroup> lost =
+          orphaned().stream()
+              .filter(brokenExampleGroup -> id(brokenExampleGroup).equals(group))
+              .findFirst();
+      ExampleFixer mending = new ExampleFixer(framework, yaml);
       return switch (how) {
-        case "come" -> failing.map(mending::comeToo).orElse(yaml);
-        case "wanted" -> failing.map(mending::wanted).orElse(yaml);
+        case "come" -> failing.map(mending::addMissingAttendees).orElse(yaml);
+        case "wanted" -> failing.map(mending::acceptOutcomes).orElse(yaml);
         case "instead" ->
-            lost.filter(one -> one.instead(text()).stream().anyMatch(p -> p.value().equals(other)))
+            lost.filter(
+                    brokenExampleGroup ->
+                        brokenExampleGroup.replacements(text()).stream()
+                            .anyMatch(option -> option.value().equals(other)))
                 .map(
-                    one ->
-                        one.with(
+                    brokenExampleGroup ->
+                        brokenExampleGroup.withReplacement(
                             yaml,
-                            InsteadOf.of(draft.base().text(), text(), one.list(), one.id(), other)))
+                            ReferenceReplacement.of(
+                                draft.base().text(),
+                                text(),
+                                brokenExampleGroup.list(),
+                                brokenExampleGroup.id(),
+                                other)))
                 .orElse(yaml);
-        case "without" -> lost.map(one -> one.withoutRules(yaml)).orElse(yaml);
+        case "without" ->
+            lost.map(brokenExampleGroup -> brokenExampleGroup.withoutRules(yaml)).orElse(yaml);
         case "out" ->
             failing
-                .map(Failing::places)
-                .or(() -> lost.map(LostExamples::places))
-                .flatMap(places -> ExamplesOut.of(yaml, places))
-                .map(ExamplesOut::text)
+                .map(FailingExampleGroup::paths)
+                .or(() -> lost.map(BrokenExampleGroup::places))
+                .flatMap(places -> ExampleRemoval.of(yaml, places))
+                .map(ExampleRemoval::text)
                 .orElse(yaml);
         default -> yaml;
       };
     }
 
     List<ExampleGroup> all() {
-      PlainChecks plain = draft.plain();
+      FormErrorFormatter plain = draft.plainChecks();
       return Stream.concat(
-              lost().stream().map(one -> of(this, plain, one)),
-              failing().stream().map(one -> of(this, plain, one)))
+              orphaned().stream().map(brokenExampleGroup -> of(this, plain, brokenExampleGroup)),
+              failing().stream().map(failingExampleGroup -> of(this, plain, failingExampleGroup)))
           .toList();
     }
   }
 
-  private static String id(Failing group) {
+  private static String id(FailingExampleGroup group) {
     return "rule:" + group.rule();
   }
 
-  private static String id(LostExamples group) {
+  private static String id(BrokenExampleGroup group) {
     return "gone:" + group.kind() + ":" + group.id();
   }
 
-  private static int out(Asked asked, List<String> places) {
-    return ExamplesOut.of(asked.yaml(), places).map(ExamplesOut::count).orElse(0);
+  private static int out(Results asked, List<String> places) {
+    return ExampleRemoval.of(asked.yaml(), places).map(ExampleRemoval::count).orElse(0);
   }
 
   private static String count(int count) {
     return count == 1 ? "1 example" : count + " examples";
   }
 
-  private static ExampleGroup of(Asked asked, PlainChecks plain, LostExamples lost) {
+  private static ExampleGroup of(Results asked, FormErrorFormatter plain, BrokenExampleGroup lost) {
     int count = lost.examples().size();
     String verb = count == 1 ? " speaks" : " speak";
-    Optional<Manuscript> text = Manuscript.of(asked.yaml());
+    Optional<EditablePolicy> text = EditablePolicy.of(asked.yaml());
     List<String> names =
         lost.examples().stream()
-            .map(at -> text.map(its -> its.trail(at)).orElse(""))
+            .map(at -> text.map(editablePolicy -> editablePolicy.breadcrumb(at)).orElse(""))
             .filter(name -> !name.isEmpty())
             .distinct()
             .toList();
@@ -169,7 +188,9 @@ public record ExampleGroup(
         amiss
             ? lost.defects().stream()
                 .findFirst()
-                .map(one -> "Line " + one.place().line() + ": " + plain.line(one))
+                .map(
+                    frameworkError ->
+                        "Line " + frameworkError.place().line() + ": " + plain.line(frameworkError))
                 .orElse("")
             : "",
         "",
@@ -177,61 +198,68 @@ public record ExampleGroup(
         names.isEmpty() ? 0 : Math.max(0, count - Math.min(SHOWN, names.size())),
         false,
         "",
-        lost.instead(asked.text()),
-        lost.standsWithout(),
+        lost.replacements(asked.text()),
+        lost.onlyListsRemovedRules(),
         out(asked, lost.places()));
   }
 
-  private static ExampleGroup of(Asked asked, PlainChecks plain, Failing group) {
+  private static ExampleGroup of(
+      Results asked, FormErrorFormatter plain, FailingExampleGroup group) {
     int count = group.results().size();
     Optional<Rule> rule = Optional.ofNullable(asked.framework().rules().get(group.rule()));
     List<String> lines =
         group.results().stream()
-            .map(one -> one.name() + ". " + plain.words(String.join(" ", one.differences())))
+            .map(
+                exampleResult ->
+                    exampleResult.name()
+                        + ". "
+                        + plain.withDisplayNames(String.join(" ", exampleResult.differences())))
             .distinct()
             .toList();
     return new ExampleGroup(
         id(group),
         count(count) + (count == 1 ? " comes" : " come") + " out otherwise than expected",
-        rule.map(its -> "The rule that changed this is “" + its.says() + "”")
-            .or(() -> gone(asked.draft(), group.rule()))
+        rule.map(otherRule -> "The rule that changed this is “" + otherRule.says() + "”")
+            .or(() -> removedRuleNote(asked.draft(), group.rule()))
             .orElse(""),
-        rule.flatMap(its -> asked.text().stated(group.rule()))
-            .map(at -> asked.draft().part(at, group.rule()))
+        rule.flatMap(otherRule -> asked.text().ruleDefinitionPath(group.rule()))
+            .map(at -> asked.draft().sectionUrl(at, group.rule()))
             .orElse(""),
         lines.stream().limit(SHOWN).toList(),
         count - Math.min(SHOWN, lines.size()),
-        new ExampleMending(asked.framework(), asked.yaml()).lacksSomebody(group),
+        new ExampleFixer(asked.framework(), asked.yaml()).hasQuorumFailure(group),
         wanted(group),
         List.of(),
         false,
-        out(asked, group.places()));
+        out(asked, group.paths()));
   }
 
-  private static Optional<String> gone(OpenDraft draft, String rule) {
+  private static Optional<String> removedRuleNote(OpenDraft draft, String rule) {
     return draft
         .base()
         .framework()
         .flatMap(before -> Optional.ofNullable(before.rules().get(rule)))
-        .map(its -> "This rule is no longer in your policy: “" + its.says() + "”");
+        .map(otherRule -> "This rule is no longer in your policy: “" + otherRule.says() + "”");
   }
 
   /**
    * Describes the effect of accepting the current outcomes, quoting an example whose title would
    * change.
    */
-  private static String wanted(Failing group) {
-    List<Result> some = group.wantable();
-    return some.isEmpty()
+  private static String wanted(FailingExampleGroup group) {
+    List<ExampleResult> exampleResults = group.acceptable();
+    return exampleResults.isEmpty()
         ? ""
-        : some.stream()
-            .filter(one -> !ExampleTitles.now(one).equals(one.name()))
+        : exampleResults.stream()
+            .filter(
+                exampleResult ->
+                    !ExampleTitles.updatedTitle(exampleResult).equals(exampleResult.name()))
             .findFirst()
             .map(
-                one ->
+                exampleResult ->
                     "makes them expect what comes out now, also where that is the opposite of"
                         + " before. Their titles say so, such as: "
-                        + ExampleTitles.now(one))
+                        + ExampleTitles.updatedTitle(exampleResult))
             .orElse("makes them expect what comes out now. Their titles stay as they are.");
   }
 }

@@ -3,13 +3,13 @@ package org.candour.web.policy.parts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.defect.Defect;
-import org.candour.config.form.Manuscript;
-import org.candour.config.form.Spot;
-import org.candour.config.plain.Clause;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.form.EditTarget;
+import org.candour.config.form.EditablePolicy;
 import org.candour.config.plain.PolicyChanges.Changed;
-import org.candour.config.plain.Statement;
-import org.candour.rule.Saying;
+import org.candour.config.plain.PolicyClause;
+import org.candour.config.plain.PolicyStatement;
+import org.candour.rule.RuleDescription;
 
 /**
  * A sentence of the draft, with its edit actions.
@@ -23,7 +23,7 @@ import org.candour.rule.Saying;
 public record SentenceView(
     String topic,
     String says,
-    List<Saying> parts,
+    List<RuleDescription> parts,
     boolean silent,
     String change,
     String removal,
@@ -33,37 +33,45 @@ public record SentenceView(
 
   static SentenceView of(
       OpenDraft draft,
-      Clause clause,
-      Statement one,
+      PolicyClause clause,
+      PolicyStatement policyStatement,
       String topic,
       List<Changed> changes,
-      List<Defect> defects) {
-    Manuscript text = draft.read().text().orElseThrow();
+      List<FrameworkError> defects) {
+    EditablePolicy text = draft.read().text().orElseThrow();
     String rule = clause.rule().id().value();
-    Spot spot = Spot.of(text, one.at(), rule);
+    EditTarget spot = EditTarget.of(text, policyStatement.at(), rule);
     Optional<Changed> change =
         changes.stream()
-            .filter(its -> its.at().equals(one.at()) && its.rule().equals(rule))
-            .filter(its -> its.topic().equals(one.topic()) && !its.is().isEmpty())
-            .filter(its -> its.is().get(0).equals(one.says()))
+            .filter(
+                changed -> changed.at().equals(policyStatement.at()) && changed.rule().equals(rule))
+            .filter(
+                changed ->
+                    changed.topic().equals(policyStatement.topic()) && !changed.is().isEmpty())
+            .filter(changed -> changed.is().get(0).equals(policyStatement.says()))
             .findFirst();
     return new SentenceView(
         topic,
-        one.says(),
-        one.parts(),
-        one.silent(),
-        spot.asked() ? draft.part(one.at(), rule) : "",
-        Spot.said(text, clause, one).map(draft::removal).orElse(""),
+        policyStatement.says(),
+        policyStatement.parts(),
+        policyStatement.silent(),
+        spot.hasForm() ? draft.sectionUrl(policyStatement.at(), rule) : "",
+        EditTarget.removablePath(text, clause, policyStatement).map(draft::removalUrl).orElse(""),
         change.isPresent(),
-        change.map(Changed::was).filter(was -> !was.isEmpty()).map(Statement::inOne).orElse(""),
-        wrong(draft, one, defects));
+        change
+            .map(Changed::was)
+            .filter(was -> !was.isEmpty())
+            .map(PolicyStatement::joinLines)
+            .orElse(""),
+        wrong(draft, policyStatement, defects));
   }
 
-  private static List<String> wrong(OpenDraft draft, Statement one, List<Defect> defects) {
+  private static List<String> wrong(
+      OpenDraft draft, PolicyStatement policyStatement, List<FrameworkError> defects) {
     List<String> wrong = new ArrayList<>();
-    for (Defect defect : defects) {
-      if (within(defect.place().path(), one.at())) {
-        wrong.add(draft.plain().line(defect));
+    for (FrameworkError defect : defects) {
+      if (within(defect.place().path(), policyStatement.at())) {
+        wrong.add(draft.plainChecks().line(defect));
       }
     }
     return wrong;

@@ -3,12 +3,12 @@ package org.candour.web.policy.tasks;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.casework.opening.LeftToThem;
-import org.candour.config.plain.Chapter;
-import org.candour.config.plain.Clause;
+import org.candour.casework.opening.SetupTaskState;
 import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.Statement;
-import org.candour.proof.Octets;
+import org.candour.config.plain.PolicyChapter;
+import org.candour.config.plain.PolicyClause;
+import org.candour.config.plain.PolicyStatement;
+import org.candour.proof.ByteString;
 import org.candour.rule.Rule;
 import org.candour.web.shared.RuleLink;
 
@@ -28,9 +28,16 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
    * @param rule the rule being interpreted; empty for a choice that was not made
    */
   public record Question(
-      String about, String says, String place, String at, String by, String rule, Octets sentence) {
+      String about,
+      String says,
+      String place,
+      String at,
+      String by,
+      String rule,
+      ByteString sentence) {
     static Question of(String about, String says, String place, String at, String by, String rule) {
-      return new Question(about, says, place, at, by, rule, LeftToThem.sentence(about, says));
+      return new Question(
+          about, says, place, at, by, rule, SetupTaskState.sentenceHash(about, says));
     }
 
     /** Returns the hash in hexadecimal, for use in a form. */
@@ -40,10 +47,12 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
   }
 
   /** Returns a policy's open questions, except those already reviewed and left as they are. */
-  public static OpenQuestions of(PlainPolicy policy, Set<Octets> asItIs) {
+  public static OpenQuestions of(PlainPolicy policy, Set<ByteString> dismissed) {
     return new OpenQuestions(
-        without(policy.chapters().stream().flatMap(OpenQuestions::silent), asItIs),
-        without(policy.readings().stream().map(rule -> reading(policy, rule)), asItIs));
+        without(policy.chapters().stream().flatMap(OpenQuestions::notSetQuestions), dismissed),
+        without(
+            policy.rulesToConfirm().stream().map(rule -> interpretationQuestion(policy, rule)),
+            dismissed));
   }
 
   Stream<Question> all() {
@@ -54,31 +63,31 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
     return notSet.size() + readings.size();
   }
 
-  private static List<Question> without(Stream<Question> all, Set<Octets> asItIs) {
-    return all.filter(one -> !asItIs.contains(one.sentence())).distinct().toList();
+  private static List<Question> without(Stream<Question> all, Set<ByteString> dismissed) {
+    return all.filter(question -> !dismissed.contains(question.sentence())).distinct().toList();
   }
 
-  private static Stream<Question> silent(Chapter chapter) {
+  private static Stream<Question> notSetQuestions(PolicyChapter chapter) {
     return Stream.concat(
-        chapter.clauses().stream().flatMap(clause -> silent(chapter, clause)),
-        chapter.chapters().stream().flatMap(OpenQuestions::silent));
+        chapter.clauses().stream().flatMap(clause -> notSetQuestions(chapter, clause)),
+        chapter.chapters().stream().flatMap(OpenQuestions::notSetQuestions));
   }
 
-  private static Stream<Question> silent(Chapter chapter, Clause clause) {
+  private static Stream<Question> notSetQuestions(PolicyChapter chapter, PolicyClause clause) {
     return clause.statements().stream()
-        .filter(one -> one.silent())
+        .filter(policyStatement -> policyStatement.silent())
         .map(
-            one ->
+            policyStatement ->
                 Question.of(
-                    chapter.title() + ": " + one.topic(),
-                    one.says(),
+                    chapter.title() + ": " + policyStatement.topic(),
+                    policyStatement.says(),
                     "#" + chapter.id(),
-                    one.at(),
+                    policyStatement.at(),
                     clause.rule().id().value(),
                     ""));
   }
 
-  private static Question reading(PlainPolicy policy, Rule rule) {
+  private static Question interpretationQuestion(PlainPolicy policy, Rule rule) {
     return Question.of(
         rule.says(),
         rule.assumed().orElse(""),
@@ -88,7 +97,7 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
             .filter(clause -> clause.rule().equals(rule) || clause.beside().contains(rule))
             .flatMap(clause -> clause.statements().stream())
             .findFirst()
-            .map(Statement::at)
+            .map(PolicyStatement::at)
             .orElse(""),
         rule.id().value(),
         rule.id().value());

@@ -12,13 +12,13 @@ import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
 import org.candour.casework.request.Caller;
 import org.candour.criteria.Value;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.time.On;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.form.Submitted;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.time.OnDate;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,38 +26,38 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The form that corrects an entry")
 class CorrectionFormTest {
-  private static Submitted said(String... pairs) {
+  private static FormData formData(String... pairs) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     for (int i = 0; i < pairs.length; i += 2) {
       form.putSingle(pairs[i], pairs[i + 1]);
     }
-    return new Submitted(form);
+    return new FormData(form);
   }
 
   private static Optional<CorrectionForm> form(
-      CaseView view, Caller caller, Entry entry, String... pairs) {
-    return CorrectionForm.of(view, caller, entry.place(), said(pairs));
+      CaseView view, Caller caller, JournalEntry entry, String... pairs) {
+    return CorrectionForm.of(view, caller, entry.place(), formData(pairs));
   }
 
   private static String render(String stage, CorrectionForm form) {
-    return Render.page(
+    return TestPageRenderer.page(
         "cases/corrections/" + stage + ".vm",
-        CaseHead.below(form.view(), "Correct"),
-        form.page(form.wrong()));
+        CaseHeader.subpage(form.view(), "Correct"),
+        form.page(form.errors()));
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void is_there_for_every_answer_of_every_entry(Scenes scenes) {
-    CaseView view = scenes.goOn().view();
-    for (Entry entry : view.history()) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void is_there_for_every_answer_of_every_entry(CasePageFixture scenes) {
+    CaseView view = scenes.advance().view();
+    for (JournalEntry entry : view.history()) {
       form(view, scenes.caller(), entry)
           .ifPresent(
               form -> {
                 assertTrue(render("choose", form).contains("Choose what was wrong"));
                 for (String id : entry.what().answers().keySet()) {
                   CorrectionForm filled =
-                      form(view, scenes.caller(), entry, "field", id).orElseThrow().filled();
+                      form(view, scenes.caller(), entry, "field", id).orElseThrow().prefilled();
                   String html = render("value", filled);
                   assertTrue(html.contains("value-" + id), html);
                   assertTrue(html.contains("This is what stands now"), id + " in " + html);
@@ -67,20 +67,20 @@ class CorrectionFormTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void does_not_withdraw_the_opening_of_a_review(Scenes scenes) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void does_not_withdraw_the_opening_of_a_review(CasePageFixture scenes) {
     CaseView view = scenes.view();
-    Entry opening = entry(view, Happening.ReviewOpened.class);
+    JournalEntry opening = entry(view, JournalEvent.ReviewOpened.class);
     CorrectionForm form = form(view, scenes.caller(), opening, "field", "withdrawn").orElseThrow();
     assertFalse(form.withdraws());
-    assertEquals(1, form.wrong().size());
+    assertEquals(1, form.errors().size());
   }
 
   @Test
   void moves_when_it_happened() {
-    Scenes scenes = Scenes.all().findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
     CaseView view = scenes.view();
-    Entry opening = entry(view, Happening.ReviewOpened.class);
+    JournalEntry opening = entry(view, JournalEvent.ReviewOpened.class);
     CorrectionForm form =
         form(
                 view,
@@ -95,24 +95,24 @@ class CorrectionFormTest {
                 "when-year",
                 "2026")
             .orElseThrow();
-    assertEquals(List.of(), form.wrong());
+    assertEquals(List.of(), form.errors());
     assertEquals(
         new Command.Correct(
             opening.place(),
             "happened",
-            new Value.Moment(new On(java.time.LocalDate.of(2026, 2, 27)))),
+            new Value.Moment(new OnDate(java.time.LocalDate.of(2026, 2, 27)))),
         form.command());
     assertTrue(render("check", form).contains("27 February 2026"));
   }
 
   @Test
-  void is_not_there_for_an_entry_that_somebody_else_recorded() {
-    Scenes scenes = Scenes.all().findFirst().orElseThrow();
+  void is_unavailable_for_an_entry_that_another_user_recorded() {
+    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
     CaseView view = scenes.view();
     Caller team = scenes.caller();
     Caller other =
         new Caller(
-            new org.candour.casework.command.Who(
+            new org.candour.casework.command.TenantUser(
                 team.who().partnership(), new org.candour.tenancy.PersonId("somebody")),
             "S. Body",
             List.of(),
@@ -120,12 +120,12 @@ class CorrectionFormTest {
             false,
             false,
             team.framework());
-    Entry opening = entry(view, Happening.ReviewOpened.class);
+    JournalEntry opening = entry(view, JournalEvent.ReviewOpened.class);
     assertTrue(form(view, team, opening).isPresent());
     assertTrue(form(view, other, opening).isEmpty());
   }
 
-  private static Entry entry(CaseView view, Class<?> what) {
+  private static JournalEntry entry(CaseView view, Class<?> what) {
     return view.history().stream().filter(e -> what.isInstance(e.what())).findFirst().orElseThrow();
   }
 }

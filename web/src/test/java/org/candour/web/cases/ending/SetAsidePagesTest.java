@@ -10,49 +10,51 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.casework.command.Command;
 import org.candour.rule.Reason;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
-import org.candour.web.cases.CaseHead;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The pages that close a case as opened by mistake")
 class SetAsidePagesTest {
-  private static SetAsideForm form(Scenes scenes, String... pairs) {
+  private static SetAsideForm form(CasePageFixture scenes, String... pairs) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     for (int i = 0; i < pairs.length; i += 2) {
       form.putSingle(pairs[i], pairs[i + 1]);
     }
-    return new SetAsideForm(scenes.view(), new Submitted(form));
+    return new SetAsideForm(scenes.view(), new FormData(form));
   }
 
   private static String render(SetAsideForm form, String template, List<FieldError> wrong) {
-    return Render.page(
-        "cases/ending/" + template + ".vm", CaseHead.below(form.view(), "Close"), form.page(wrong));
+    return TestPageRenderer.page(
+        "cases/ending/" + template + ".vm",
+        CaseHeader.subpage(form.view(), "Close"),
+        form.page(wrong));
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void ask_how_it_came_about_and_show_it_to_check(Scenes scenes) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void ask_how_it_came_about_and_show_it_to_check(CasePageFixture scenes) {
     SetAsideForm empty = form(scenes);
-    String html = render(empty, "form", empty.wrong());
+    String html = render(empty, "form", empty.errors());
     assertTrue(html.contains("href=\"#reason\">Say how the case came to be opened"), html);
     SetAsideForm filled = form(scenes, "instead", "T-2", "reason", "Sent <twice>");
-    assertEquals(List.of(), filled.wrong());
+    assertEquals(List.of(), filled.errors());
     String check = render(filled, "check", List.of());
     assertTrue(check.contains("Sent &lt;twice&gt;"), check);
     assertEquals(new Command.SetAside(Optional.of("T-2"), "Sent <twice>"), filled.command());
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void say_at_the_field_that_the_other_case_is_none(Scenes scenes) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_a_field_error_if_the_other_case_does_not_exist(CasePageFixture scenes) {
     Reason none = Reason.integrity("instead", "No such case is open to you here.");
     SetAsideForm filled = form(scenes, "instead", "T-2", "reason", "Sent twice");
-    String html = render(filled, "form", List.of(SetAsideForm.wrong(none)));
+    String html = render(filled, "form", List.of(SetAsideForm.errors(none)));
     assertTrue(html.contains("href=\"#instead\">No such case"), html);
     assertFalse(html.contains("name=\"why\""), html);
   }

@@ -7,10 +7,10 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Optional;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 import org.candour.web.shared.MenuSection;
 import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
@@ -20,46 +20,50 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The form of a referral")
 class ReferralFormTest {
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void asks_what_the_framework_asks(Scenes scenes) {
-    ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), Submitted.nothing());
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void asks_what_the_framework_asks(CasePageFixture scenes) {
+    ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), FormData.empty());
     Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer");
-    String html = Render.page("cases/referral/form.vm", frame, form.page("/p/x/refer", List.of()));
+    String html =
+        TestPageRenderer.page("cases/referral/form.vm", frame, form.page("/p/x/refer", List.of()));
     for (String fact : scenes.type.referral().facts()) {
       assertTrue(html.contains("\"fact-" + fact), fact + " in " + html);
     }
     assertTrue(
-        Render.page(
+        TestPageRenderer.page(
                 "cases/referral/types.vm",
                 frame,
-                new TypesPage("", "", TypeLine.of(scenes.caller(), "/p/x/refer")))
+                new ReviewTypeChoicePage(
+                    "", "", ReviewTypeOption.of(scenes.caller(), "/p/x/refer")))
             .contains(scenes.type.id()));
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void says_every_thing_that_is_wrong_at_once(Scenes scenes) {
-    MultivaluedMap<String, String> said = new MultivaluedHashMap<>();
-    said.putSingle("basis", "report");
-    ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), new Submitted(said));
-    List<FieldError> wrong = form.wrong();
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void reports_every_error_at_once(CasePageFixture scenes) {
+    MultivaluedMap<String, String> formFields = new MultivaluedHashMap<>();
+    formFields.putSingle("basis", "report");
+    ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), new FormData(formFields));
+    List<FieldError> wrong = form.errors();
     assertTrue(wrong.size() >= 2);
     Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer").failing(true);
-    String html = Render.page("cases/referral/form.vm", frame, form.page("/p/x/refer", wrong));
+    String html =
+        TestPageRenderer.page("cases/referral/form.vm", frame, form.page("/p/x/refer", wrong));
     assertTrue(html.contains("Choose the agency that refers"), html);
     String check =
-        Render.page("cases/referral/check.vm", frame, form.page("/p/x/refer", List.of()));
+        TestPageRenderer.page("cases/referral/check.vm", frame, form.page("/p/x/refer", List.of()));
     assertTrue(check.contains("name=\"basis\" value=\"report\""), check);
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void into_a_case_shows_what_is_known_and_does_not_ask_it_again(Scenes scenes) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void into_a_case_shows_what_is_known_and_does_not_ask_it_again(CasePageFixture scenes) {
     ReferralForm form =
         new ReferralForm(
-            scenes.type, scenes.caller(), Submitted.nothing(), Optional.of(scenes.view()));
+            scenes.type, scenes.caller(), FormData.empty(), Optional.of(scenes.view()));
     Page frame = Page.of(scenes.caller(), MenuSection.CASES, "Open another review");
-    String html = Render.page("cases/referral/form.vm", frame, form.page("/p/x/open", List.of()));
+    String html =
+        TestPageRenderer.page("cases/referral/form.vm", frame, form.page("/p/x/open", List.of()));
     for (String fact : scenes.type.referral().facts()) {
       assertFalse(html.contains("\"fact-" + fact), fact + " in " + html);
     }

@@ -11,41 +11,44 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.casework.cases.CaseView;
 import org.candour.casework.command.Command;
-import org.candour.journal.Happening;
-import org.candour.web.Paths;
-import org.candour.web.Render;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.form.Submitted;
+import org.candour.journal.JournalEvent;
+import org.candour.web.PathwayCaseFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The form that escalates a disagreement")
 class EscalationFormTest {
-  private static final StepForm.Place PLACE =
-      new StepForm.Place("review-1", "decide", "escalate-disagreement");
+  private static final StepForm.Target PLACE =
+      new StepForm.Target("review-1", "decide", "escalate-disagreement");
 
-  private final Paths disagreed =
-      new Paths()
+  private final PathwayCaseFixture disagreed =
+      new PathwayCaseFixture()
           .does(
               "manager",
-              new Happening.DisagreementRaised("review-1", "decide", Map.of(), Optional.empty()));
+              new JournalEvent.DisagreementRaised(
+                  "review-1", "decide", Map.of(), Optional.empty()));
 
-  private StepForm form(Submitted said) {
-    return StepForm.of(disagreed.view("director"), disagreed.caller("director"), PLACE, said)
+  private StepForm form(FormData formData) {
+    return StepForm.of(disagreed.view("director"), disagreed.caller("director"), PLACE, formData)
         .orElseThrow();
   }
 
-  private static Submitted because(String reason) {
+  private static FormData because(String reason) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
     form.putSingle("reason", reason);
-    return new Submitted(form);
+    return new FormData(form);
   }
 
   @Test
   void says_who_it_goes_to_and_asks_only_why() {
     CaseView view = disagreed.view("director");
-    StepPage page = form(Submitted.nothing()).page(List.of(), NoticePanel.none());
-    String html = Render.page("cases/steps/step.vm", CaseHead.below(view, page.heading()), page);
+    StepPage page = form(FormData.empty()).page(List.of(), NoticePanel.none());
+    String html =
+        TestPageRenderer.page(
+            "cases/steps/step.vm", CaseHeader.subpage(view, page.heading()), page);
 
     assertTrue(html.contains("Let it go up to Chief Executive"), html);
     assertTrue(html.contains("name=\"reason\""), html);
@@ -53,27 +56,28 @@ class EscalationFormTest {
   }
 
   @Test
-  void wants_a_reason() {
+  void requires_a_reason() {
     assertEquals(
         List.of("Say why it goes up"),
-        form(because("")).wrong().stream().map(w -> w.reason().says()).toList());
+        form(because("")).errors().stream().map(w -> w.reason().says()).toList());
   }
 
   @Test
-  void names_the_next_rung() {
+  void names_the_next_level() {
     assertEquals(
         new Command.EscalateDisagreement("review-1", "decide", 2, "No way was found."),
         form(because("No way was found.")).command());
   }
 
   @Test
-  void is_not_there_when_the_last_rung_has_it() {
+  void is_unavailable_at_the_last_level() {
     disagreed.does(
         "director",
-        new Happening.DisagreementEscalated("review-1", "decide", 2, Map.of(), Optional.empty()));
+        new JournalEvent.DisagreementEscalated(
+            "review-1", "decide", 2, Map.of(), Optional.empty()));
 
     assertTrue(
-        StepForm.of(disagreed.view("chief"), disagreed.caller("chief"), PLACE, Submitted.nothing())
+        StepForm.of(disagreed.view("chief"), disagreed.caller("chief"), PLACE, FormData.empty())
             .isEmpty());
   }
 }

@@ -12,11 +12,11 @@ import org.candour.casework.mail.NoticeView.Person;
 import org.candour.casework.mail.NoticeView.Sending;
 import org.candour.engine.progress.Offer;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
-import org.candour.web.cases.CaseHead;
-import org.candour.web.form.Submitted;
+import org.candour.time.AtInstant;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -40,28 +40,29 @@ class NoticePanelTest {
   }
 
   private static String page(NoticeView notice) {
-    Scenes scenes = Scenes.all().findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
     CaseView view = scenes.view();
     Offer offer =
         view.assessment().reviews().get(0).offers().stream()
-            .filter(one -> one.act() == Offer.Act.DO)
+            .filter(otherOffer -> otherOffer.act() == Offer.Act.DO)
             .findFirst()
             .orElseThrow();
     StepPage page =
         StepForm.of(
                 view,
                 scenes.caller(),
-                new StepForm.Place("review-1", offer.step(), "do"),
-                Submitted.nothing())
+                new StepForm.Target("review-1", offer.step(), "do"),
+                FormData.empty())
             .orElseThrow()
             .page(List.of(), NoticePanel.of(notice, "/notice", "/mail#not-sent"));
-    return Render.page("cases/steps/step.vm", CaseHead.below(view, page.heading()), page);
+    return TestPageRenderer.page(
+        "cases/steps/step.vm", CaseHeader.subpage(view, page.heading()), page);
   }
 
   private static final String OTHERS = "No mail from here reaches these.";
 
   @Test
-  void is_sent_by_one_press_and_names_who_is_to_be_told_otherwise() {
+  void is_sent_with_one_click_and_names_recipients_to_notify_manually() {
     String html = page(notice(List.of("The National Panel"), Optional.empty()));
     assertTrue(html.contains("action=\"/notice\""), html);
     assertTrue(html.contains("There is an outcome."), html);
@@ -91,7 +92,7 @@ class NoticePanelTest {
                 List.of(),
                 false,
                 Optional.empty(),
-                Optional.of(new NoticeView.Told(new At(since), List.of(ANN)))));
+                Optional.of(new NoticeView.Notified(new AtInstant(since), List.of(ANN)))));
     assertTrue(told.contains("It went to Ann Field by mail"), told);
     assertTrue(told.indexOf(OTHERS) < told.indexOf("Ben Ford"), told);
     assertTrue(told.contains("Record it yourself"), told);

@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.body.Actor;
-import org.candour.body.Mode;
+import org.candour.body.MeetingMode;
 import org.candour.body.appointment.Appointment;
 import org.candour.body.appointment.Appointments;
 import org.candour.body.appointment.HoldsPost;
-import org.candour.casework.command.Who;
+import org.candour.casework.command.TenantUser;
 import org.candour.casework.meetings.BodyView;
 import org.candour.casework.request.Caller;
 import org.candour.config.FrameworkReader;
@@ -30,19 +30,19 @@ import org.candour.engine.meetings.DutyHistory;
 import org.candour.engine.ruling.Proposal;
 import org.candour.engine.ruling.Ruling;
 import org.candour.framework.Framework;
-import org.candour.framework.History;
-import org.candour.journal.Basis;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening;
-import org.candour.pathway.StandingDuty;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.RecurringDuty;
 import org.candour.rule.Reason;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.time.Civil;
-import org.candour.web.Render;
+import org.candour.time.AtInstant;
+import org.candour.time.LondonTime;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -86,33 +86,34 @@ class BodyPagesTest {
 
   private final Framework framework =
       new FrameworkReader().read(TEXT.getBytes(StandardCharsets.UTF_8)).framework().orElseThrow();
-  private final List<Entry> journal = new ArrayList<>();
+  private final List<JournalEntry> journal = new ArrayList<>();
 
   private BodyFile bodyFile() {
     return new BodyFile(
         "board",
         journal,
-        new History(List.of(framework)),
+        new FrameworkHistory(List.of(framework)),
         BankHolidays.of("england-and-wales"),
-        new Appointments(List.of(holds(MANAGER, "manager"), holds(SCRUTINEER, "examiner"))),
+        new Appointments(
+            List.of(appointment(MANAGER, "manager"), appointment(SCRUTINEER, "examiner"))),
         Map.of());
   }
 
-  private static Appointment holds(PersonId person, String post) {
+  private static Appointment appointment(PersonId person, String post) {
     return new Appointment(
         person, "council", new HoldsPost(post), LocalDate.of(2026, 1, 1), Optional.empty());
   }
 
-  private Ruling says(PersonId by, Happening what) {
+  private Ruling submit(PersonId by, JournalEvent event) {
     Ruling ruling =
-        Engine.admit(
+        Engine.validate(
             bodyFile(),
             new Proposal(
-                List.of(what),
-                new At(NOW),
+                List.of(event),
+                new AtInstant(NOW),
                 NOW,
                 new Actor(by, "somebody"),
-                Basis.ACT,
+                EntryBasis.ACT,
                 Optional.empty()));
     if (ruling instanceof Ruling.Admitted admitted) {
       journal.addAll(admitted.entries());
@@ -120,13 +121,13 @@ class BodyPagesTest {
     return ruling;
   }
 
-  private static Happening done() {
-    return new Happening.DutyDone(
-        "audit", Map.of(Happening.DutyDone.NOTE, new Value.Text("Twelve of <them>.")));
+  private static JournalEvent done() {
+    return new JournalEvent.DutyDone(
+        "audit", Map.of(JournalEvent.DutyDone.NOTE, new Value.Text("Twelve of <them>.")));
   }
 
   private BodyView view(PersonId by) {
-    LocalDate day = Civil.dayOf(NOW);
+    LocalDate day = LondonTime.dayOf(NOW);
     DutyHistory practice = DutyHistory.in("board", journal, day);
     return new BodyView(
         framework,
@@ -136,7 +137,7 @@ class BodyPagesTest {
         List.copyOf(framework.duties().values()),
         Engine.duties(framework, practice, day, bodyFile().calendar()),
         framework.bodies().get("board").agenda().items(),
-        journal.stream().filter(e -> e.what() instanceof Happening.DutyDone).toList(),
+        journal.stream().filter(e -> e.what() instanceof JournalEvent.DutyDone).toList(),
         List.of(),
         by.equals(SCRUTINEER) ? List.of("audit") : List.of(),
         Map.of("scrutineer", "Sam Rao"),
@@ -145,7 +146,7 @@ class BodyPagesTest {
 
   private Caller caller(PersonId by) {
     return new Caller(
-        new Who(framework.partnership(), by),
+        new TenantUser(framework.partnership(), by),
         by.value(),
         List.of(by.value()),
         Set.of("council"),
@@ -155,14 +156,14 @@ class BodyPagesTest {
   }
 
   private String page(PersonId by) {
-    return Render.page(
+    return TestPageRenderer.page(
         "meetings/bodies/body.vm",
-        BodyPage.frame(caller(by), "Board"),
+        BodyPage.layout(caller(by), "Board"),
         BodyPage.of(view(by), caller(by), NOW));
   }
 
   @Test
-  void say_which_meetings_are_missing_and_which_passed_for_good() {
+  void show_which_meetings_are_outstanding_and_which_were_missed() {
     String page = page(MANAGER);
 
     assertTrue(page.contains("Programme of meetings"), page);
@@ -173,13 +174,16 @@ class BodyPagesTest {
 
   @Test
   void say_that_a_meeting_was_held_or_is_set() {
-    says(MANAGER, new Happening.MeetingCalled("m1", new At(NOW.plusSeconds(86_400)), Mode.IN_ROOM));
+    submit(
+        MANAGER,
+        new JournalEvent.MeetingCalled(
+            "m1", new AtInstant(NOW.plusSeconds(86_400)), MeetingMode.IN_ROOM));
 
     assertTrue(page(MANAGER).contains("Set for a day in time"));
   }
 
   @Test
-  void say_what_stands_on_the_agenda_and_how_it_is_taken() {
+  void show_the_agenda_items_and_how_each_is_taken() {
     String page = page(MANAGER);
 
     assertTrue(page.contains("Training (in public)"), page);
@@ -188,15 +192,15 @@ class BodyPagesTest {
   }
 
   @Test
-  void offer_to_record_a_duty_to_whoever_owes_it_and_to_nobody_else() {
+  void offer_to_record_a_duty_only_to_its_owner() {
     assertTrue(page(SCRUTINEER).contains("/duties/audit\""));
     assertFalse(page(MANAGER).contains("/duties/audit\""));
     assertTrue(page(SCRUTINEER).contains("Overdue by 44 days"), page(SCRUTINEER));
   }
 
   @Test
-  void say_that_a_duty_was_done_and_what_came_of_it_and_let_it_be_taken_back() {
-    assertTrue(says(SCRUTINEER, done()) instanceof Ruling.Admitted);
+  void show_a_completed_duty_with_its_outcome_and_let_it_be_withdrawn() {
+    assertTrue(submit(SCRUTINEER, done()) instanceof Ruling.Admitted);
     String page = page(SCRUTINEER);
 
     assertTrue(page.contains("by Sam Rao"), page);
@@ -208,9 +212,9 @@ class BodyPagesTest {
   @Test
   void list_the_duties_by_body() {
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "meetings/bodies/duties.vm",
-            BodyPage.frame(caller(SCRUTINEER), "Standing duties"),
+            BodyPage.layout(caller(SCRUTINEER), "Standing duties"),
             DutiesPage.of(List.of(view(SCRUTINEER)), caller(SCRUTINEER), NOW));
 
     assertTrue(html.contains("/bodies/board\""), html);
@@ -219,18 +223,18 @@ class BodyPagesTest {
 
   @Test
   void ask_what_came_of_it_and_keep_what_was_typed_when_it_is_refused() {
-    says(SCRUTINEER, done());
-    StandingDuty duty = framework.duties().values().iterator().next();
+    submit(SCRUTINEER, done());
+    RecurringDuty duty = framework.duties().values().iterator().next();
     MultivaluedHashMap<String, String> typed = new MultivaluedHashMap<>();
     typed.putSingle("note", "Twelve & more.");
     DutyForm form =
-        new DutyForm(duty, "Board", "/p/southshire/duties/audit", "/back", new Submitted(typed));
-    List<Reason> reasons = ((Ruling.Refused) says(SCRUTINEER, done())).reasons();
-    List<FieldError> wrong = reasons.stream().map(form::wrong).toList();
+        new DutyForm(duty, "Board", "/p/southshire/duties/audit", "/back", new FormData(typed));
+    List<Reason> reasons = ((Ruling.Refused) submit(SCRUTINEER, done())).reasons();
+    List<FieldError> wrong = reasons.stream().map(form::toFieldError).toList();
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "meetings/bodies/done.vm",
-            BodyPage.frame(caller(SCRUTINEER), "Record"),
+            BodyPage.layout(caller(SCRUTINEER), "Record"),
             form.page(wrong));
 
     assertTrue(html.contains("has already been recorded for 14 April 2026"), html);
@@ -239,8 +243,8 @@ class BodyPagesTest {
   }
 
   @Test
-  void ask_before_an_entry_is_taken_back() {
-    says(SCRUTINEER, done());
+  void ask_before_an_entry_is_withdrawn() {
+    submit(SCRUTINEER, done());
     DutyPanel panel =
         DutyPanel.of(
             framework.duties().values().iterator().next(),
@@ -248,10 +252,10 @@ class BodyPagesTest {
             caller(SCRUTINEER),
             NOW);
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "meetings/bodies/back.vm",
-            BodyPage.frame(caller(SCRUTINEER), "Take an entry back"),
-            new TakeBackPage(
+            BodyPage.layout(caller(SCRUTINEER), "Take an entry back"),
+            new DutyWithdrawalPage(
                 "Board",
                 panel.name(),
                 panel.done().get(0),

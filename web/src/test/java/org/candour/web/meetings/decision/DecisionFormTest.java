@@ -8,10 +8,10 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import org.candour.casework.meetings.MeetingView;
 import org.candour.pathway.Step;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
+import org.candour.web.form.FormData;
 import org.candour.web.meetings.MeetingPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,14 +20,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The pages of a decision")
 class DecisionFormTest {
   @ParameterizedTest
-  @MethodSource("org.candour.web.Scenes#all")
-  void go_from_the_options_to_the_questions_to_the_check(Scenes scenes) {
-    for (Step.Decision step : scenes.goOn().decidedByBodies()) {
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void go_from_the_options_to_the_questions_to_the_check(CasePageFixture scenes) {
+    for (Step.Decision step : scenes.advance().decidedByBodies()) {
       MeetingView meeting = scenes.meeting(step);
       assertTrue(render("choose.vm", scenes, meeting, "", List.of()).contains("What is decided?"));
       for (var option : step.options()) {
         DecisionForm form = form(scenes, meeting, option.id());
-        String asked = render("answer.vm", scenes, meeting, option.id(), form.wrong());
+        String asked = render("answer.vm", scenes, meeting, option.id(), form.errors());
         assertTrue(asked.contains(option.label().replace("'", "&#39;")), asked);
         String check = render("check.vm", scenes, meeting, option.id(), List.of());
         assertTrue(check.contains("name=\"option\" value=\"" + option.id()), check);
@@ -38,23 +38,27 @@ class DecisionFormTest {
     }
   }
 
-  private static DecisionForm form(Scenes scenes, MeetingView meeting, String option) {
-    MultivaluedMap<String, String> said = new MultivaluedHashMap<>();
-    said.putSingle("option", option);
+  private static DecisionForm form(CasePageFixture scenes, MeetingView meeting, String option) {
+    MultivaluedMap<String, String> formFields = new MultivaluedHashMap<>();
+    formFields.putSingle("option", option);
     return DecisionForm.of(
             meeting,
             meeting.standing().items().get(0),
             scenes.view(),
             scenes.caller(),
-            new Submitted(said))
+            new FormData(formFields))
         .orElseThrow();
   }
 
   private static String render(
-      String template, Scenes scenes, MeetingView meeting, String option, List<FieldError> wrong) {
-    return Render.page(
+      String template,
+      CasePageFixture scenes,
+      MeetingView meeting,
+      String option,
+      List<FieldError> wrong) {
+    return TestPageRenderer.page(
         "meetings/decision/" + template,
-        MeetingPage.below(scenes.caller(), meeting, "Decide").failing(!wrong.isEmpty()),
+        MeetingPage.subpage(scenes.caller(), meeting, "Decide").failing(!wrong.isEmpty()),
         form(scenes, meeting, option).page(wrong));
   }
 }

@@ -16,39 +16,39 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.body.Actor;
-import org.candour.casework.policy.AsideDraft;
 import org.candour.casework.policy.DraftView;
-import org.candour.casework.policy.Kept;
+import org.candour.casework.policy.InheritedChanges;
 import org.candour.casework.policy.PolicyUpdateService;
+import org.candour.casework.policy.RevertingVersion;
+import org.candour.casework.policy.SetAsideDraftView;
 import org.candour.casework.policy.TemplateView;
-import org.candour.casework.policy.Undoing;
 import org.candour.casework.policy.VersionView;
-import org.candour.casework.policy.VersionView.Stands;
+import org.candour.casework.policy.VersionView.Status;
 import org.candour.casework.request.BundledUpdate;
 import org.candour.casework.request.Caller;
-import org.candour.casework.request.PolicyTexts;
+import org.candour.casework.request.PolicyTextService;
 import org.candour.casework.store.policy.ChangedSentence;
 import org.candour.casework.store.policy.DraftRow;
 import org.candour.casework.store.policy.PolicyText;
 import org.candour.casework.store.policy.RevisionRow;
-import org.candour.config.Catalogue;
+import org.candour.config.BundledFrameworks;
 import org.candour.engine.people.ProposedVersion;
-import org.candour.journal.Basis;
-import org.candour.journal.Entry;
-import org.candour.journal.Happening.PolicySent;
-import org.candour.journal.Stamp;
-import org.candour.journal.Subject;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.EntryMetadata;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.PolicySent;
+import org.candour.journal.JournalSubject;
 import org.candour.journal.Verdict;
-import org.candour.proof.Octets;
+import org.candour.proof.ByteString;
 import org.candour.tenancy.PersonId;
-import org.candour.time.At;
-import org.candour.web.Render;
-import org.candour.web.Scenes;
+import org.candour.time.AtInstant;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.Submitted;
-import org.candour.web.policy.SeenRevision;
+import org.candour.web.form.FormData;
+import org.candour.web.policy.DraftRevisionToken;
 import org.candour.web.shared.Link;
-import org.candour.web.upload.ChosenFile;
+import org.candour.web.upload.UploadedFormFile;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -61,30 +61,31 @@ class DraftPagesTest {
           new ChangedSentence("The Panel", "Quorum: three", "Quorum: four <of them>"),
           new ChangedSentence("The Panel", "", "Who chairs: the Director"));
 
-  private static final List<Undoing> UNDOING =
-      List.of(new Undoing(4, LocalDate.of(2026, 3, 1), CHANGES));
+  private static final List<RevertingVersion> UNDOING =
+      List.of(new RevertingVersion(4, LocalDate.of(2026, 3, 1), CHANGES));
 
-  private static final Kept KEPT = new Kept(2, 3, LocalDate.of(2026, 3, 1), CHANGES);
+  private static final InheritedChanges KEPT =
+      new InheritedChanges(2, 3, LocalDate.of(2026, 3, 1), CHANGES);
 
   private static final TemplateView TEMPLATE =
       new TemplateView("children", "The core", "For anybody.", true, new PolicyText("", ""));
 
-  private static final Scenes SCENE = Scenes.all().findFirst().orElseThrow();
+  private static final CasePageFixture SCENE = CasePageFixture.all().findFirst().orElseThrow();
 
   private static Caller caller() {
     return SCENE.caller();
   }
 
   private static PolicyText policy() {
-    byte[] text = Catalogue.text(SCENE.framework.partnership());
+    byte[] text = BundledFrameworks.text(SCENE.framework.partnership());
     return new PolicyText(new String(text, StandardCharsets.UTF_8), "");
   }
 
-  private static DraftView draft(List<PolicyTexts.Clash> clashes) {
+  private static DraftView draft(List<PolicyTextService.MergeConflict> clashes) {
     return draft(2, clashes);
   }
 
-  private static DraftView draft(int base, List<PolicyTexts.Clash> clashes) {
+  private static DraftView draft(int base, List<PolicyTextService.MergeConflict> clashes) {
     return new DraftView(
         new DraftRow("d1", "Changes to version 2", 2, DraftRow.State.OPEN, 2),
         policy(),
@@ -98,18 +99,19 @@ class DraftPagesTest {
         clashes);
   }
 
-  private static VersionView version(Stands stands, boolean approves) {
+  private static VersionView version(Status status, boolean approves) {
     PolicySent sent = new PolicySent(3, LocalDate.of(2026, 2, 1), "00ff", Set.of(ANN));
-    Entry entry =
-        new Entry(
-            Subject.ofPartnership("p"),
+    JournalEntry entry =
+        new JournalEntry(
+            JournalSubject.ofPartnership("p"),
             1,
-            new Stamp(new At(NOW), NOW, new Actor(ANN, "Manager"), Basis.ACT, 2, 1),
+            new EntryMetadata(
+                new AtInstant(NOW), NOW, new Actor(ANN, "Manager"), EntryBasis.ACT, 2, 1),
             sent,
             new Verdict(true, List.of(), Map.of()));
     return new VersionView(
         3,
-        stands,
+        status,
         sent.from(),
         Optional.of(policy()),
         2,
@@ -118,16 +120,16 @@ class DraftPagesTest {
         List.of(),
         Map.of("ann", "Ann Carter"),
         approves,
-        stands == Stands.SCHEDULED,
+        status == Status.SCHEDULED,
         approves ? List.of("Somebody of the same name wrote in it.") : List.of());
   }
 
   @Test
-  void keep_what_was_said_when_a_draft_was_sent_that_is_returned() {
+  void keep_the_submission_details_of_a_returned_draft() {
     DraftView open = draft(List.of());
     String text = "in force from: 2026-02-01\nchanges: All schools.\n";
-    List<Entry> returned =
-        version(Stands.RETURNED, false).proposed().stream().map(ProposedVersion::entry).toList();
+    List<JournalEntry> returned =
+        version(Status.RETURNED, false).proposed().stream().map(ProposedVersion::entry).toList();
     DraftView back =
         new DraftView(
             open.draft(),
@@ -138,18 +140,19 @@ class DraftPagesTest {
             Optional.empty(),
             returned,
             List.of());
-    Submitted said = SentBefore.of(back, LocalDate.of(2026, 1, 15));
+    FormData formData = ResubmissionDefaults.of(back, LocalDate.of(2026, 1, 15));
     assertEquals(
         "All schools. 1 2 2026",
         Stream.of("summary", "from-day", "from-month", "from-year")
-            .map(said::text)
+            .map(formData::text)
             .collect(Collectors.joining(" ")));
-    assertEquals("", SentBefore.of(back, LocalDate.of(2026, 2, 2)).text("summary"));
-    assertEquals("", SentBefore.of(open, LocalDate.of(2026, 1, 15)).text("summary"));
+    assertEquals("", ResubmissionDefaults.of(back, LocalDate.of(2026, 2, 2)).text("summary"));
+    assertEquals("", ResubmissionDefaults.of(open, LocalDate.of(2026, 1, 15)).text("summary"));
   }
 
   private static String page(String template, Object view) {
-    return Render.page("policy/drafts/" + template, PolicyAddress.page(caller(), "Title"), view);
+    return TestPageRenderer.page(
+        "policy/drafts/" + template, PolicyUrls.page(caller(), "Title"), view);
   }
 
   @Test
@@ -160,7 +163,7 @@ class DraftPagesTest {
             List.of("Fourth version."),
             policy().text(),
             policy(),
-            List.of(new PolicyTexts.Clash("name", "Our name", "Their name")));
+            List.of(new PolicyTextService.MergeConflict("name", "Our name", "Their name")));
     PolicyUpdateService.Offer offer = new PolicyUpdateService.Offer(2, policy(), update, CHANGES);
 
     assertThat(page("update.vm", PolicyUpdatePage.of(caller(), offer, false)))
@@ -185,7 +188,7 @@ class DraftPagesTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                Submitted.nothing()));
+                FormData.empty()));
     assertTrue(html.contains("2 sentences changed"), html);
     assertTrue(html.contains("Ann Carter, 14 January 2026"), html);
     assertTrue(html.contains("four &lt;of them&gt;"), html);
@@ -203,11 +206,11 @@ class DraftPagesTest {
                 caller(),
                 Optional.empty(),
                 List.of(new DraftRow("d0", "Changes to version 1", 1, DraftRow.State.ASIDE, 4)),
-                List.of(version(Stands.IN_FORCE, false), version(Stands.WAITS, false)),
+                List.of(version(Status.IN_FORCE, false), version(Status.WAITS, false)),
                 List.of(TEMPLATE),
                 List.of(),
                 List.of(),
-                Submitted.nothing()));
+                FormData.empty()));
     assertTrue(html.contains("Begin a draft"), html);
     assertTrue(html.contains("value=\"children\""), html);
     assertTrue(html.contains("The core, with which your policy began"), html);
@@ -215,33 +218,34 @@ class DraftPagesTest {
     assertTrue(html.contains("/policy/proposals/3"), html);
   }
 
-  private static AsideDraft aside(String id, String left) {
+  private static SetAsideDraftView aside(String id, String left) {
     DraftRow row = new DraftRow(id, "Changes to version 1", 1, DraftRow.State.ASIDE, 4);
-    return new AsideDraft(row, "Ann Carter", NOW, CHANGES, left);
+    return new SetAsideDraftView(row, "Ann Carter", NOW, CHANGES, left);
   }
 
   @Test
-  void say_of_what_was_set_aside_what_is_in_it_and_why_it_may_be_left_over() {
-    AsideDraft kept = aside("d1", "");
-    List<AsideDraft> all = List.of(kept, aside("d2", "Nobody wrote in it."), aside("d3", "Why."));
-    String html = page("aside.vm", AsidePage.of(caller(), all, false));
+  void show_what_a_set_aside_draft_contains_and_why_it_may_be_obsolete() {
+    SetAsideDraftView kept = aside("d1", "");
+    List<SetAsideDraftView> all =
+        List.of(kept, aside("d2", "Nobody wrote in it."), aside("d3", "Why."));
+    String html = page("aside.vm", SetAsideDraftsPage.of(caller(), all, false));
     assertTrue(html.contains("Ann Carter, 14 January 2026"), html);
     assertTrue(html.contains("four &lt;of them&gt;"), html);
     assertTrue(html.contains("This may be left over. Nobody wrote in it."), html);
     assertTrue(html.contains("Throw away all 2"), html);
     assertTrue(html.contains("value=\"take-up\""), html);
-    String beside = page("aside.vm", AsidePage.of(caller(), List.of(kept), true));
+    String beside = page("aside.vm", SetAsideDraftsPage.of(caller(), List.of(kept), true));
     assertFalse(beside.contains("value=\"take-up\""), "one is open at a time");
     assertFalse(beside.contains("Throw away all"), beside);
   }
 
   @Test
-  void keep_the_text_as_it_is_and_lead_from_a_defect_to_its_line() {
+  void keep_the_text_as_it_is_and_link_an_error_to_its_line() {
     String broken = policy().text().replaceFirst("version: \\d", "version: none");
-    TextPage view =
-        TextPage.of(
+    DraftTextPage view =
+        DraftTextPage.of(
             caller(),
-            new DraftText("policy", ""),
+            new DraftTextSelector("policy", ""),
             "2",
             broken,
             "",
@@ -252,36 +256,45 @@ class DraftPagesTest {
     int line = view.defects().get(0).line();
     assertTrue(html.contains("href=\"#line-" + line + "\""), html);
     assertTrue(html.contains("id=\"line-" + line + "\">version: none"), html);
-    assertEquals("a\nb", DraftText.asWritten("a\r\nb", "x\ny"));
-    assertEquals("a\r\nb", DraftText.asWritten("a\r\nb", "x\r\ny"));
+    assertEquals("a\nb", DraftTextSelector.restoreLineEndings("a\r\nb", "x\ny"));
+    assertEquals("a\r\nb", DraftTextSelector.restoreLineEndings("a\r\nb", "x\r\ny"));
   }
 
   @Test
-  void show_both_texts_where_two_people_were_at_one_part() {
-    List<PolicyTexts.Clash> clashes = List.of(new PolicyTexts.Clash("name", "Of Ann", "Of Ben"));
+  void show_both_texts_of_a_merge_conflict() {
+    List<PolicyTextService.MergeConflict> clashes =
+        List.of(new PolicyTextService.MergeConflict("name", "Of Ann", "Of Ben"));
     String html =
         page(
             "text.vm",
-            TextPage.of(
+            DraftTextPage.of(
                 caller(),
-                new DraftText("policy", ""),
+                new DraftTextSelector("policy", ""),
                 "2",
                 "name: Of Ben",
                 "",
                 List.of(),
-                ClashView.all(draft(clashes), policy().text()),
+                MergeConflictView.all(draft(clashes), policy().text()),
                 List.of()));
     assertTrue(html.contains("Of Ann") && html.contains("Somebody else changed"), html);
   }
 
   /** A user who deliberately reverted a colleague's change confirms that with one click. */
   @Test
-  void let_somebody_choose_whether_their_text_counts_without_what_others_changed() {
-    List<ClashView> lacks = List.of(new ClashView("The panel", "It meets monthly.", "It meets."));
-    TextPage view =
-        TextPage.of(
-            caller(), new DraftText("policy", ""), "2", "name: x", "", List.of(), lacks, List.of());
-    String html = page("text.vm", view.lacking(false));
+  void let_the_user_choose_whether_to_overwrite_the_changes_of_others() {
+    List<MergeConflictView> lacks =
+        List.of(new MergeConflictView("The panel", "It meets monthly.", "It meets."));
+    DraftTextPage view =
+        DraftTextPage.of(
+            caller(),
+            new DraftTextSelector("policy", ""),
+            "2",
+            "name: x",
+            "",
+            List.of(),
+            lacks,
+            List.of());
+    String html = page("text.vm", view.confirmingMissingChanges(false));
     assertTrue(html.contains("It meets monthly."), html);
     assertTrue(html.contains("name=\"keeps\" value=\"field\""), html);
     assertTrue(html.contains("name=\"asked\" value=\"yes\" class=\"govuk-button"), html);
@@ -289,17 +302,17 @@ class DraftPagesTest {
   }
 
   @Test
-  void offer_to_approve_to_whoever_may_and_to_nobody_else() {
+  void offer_approval_only_to_approvers() {
     String may =
         page(
             "proposal.vm",
             ProposalPage.of(
                 caller(),
-                version(Stands.WAITS, true),
+                version(Status.WAITS, true),
                 false,
-                new ProposalPage.Told(
+                new ProposalPage.Impact(
                     CHANGES, List.of("“Three are enough” is new."), Optional.of(KEPT), UNDOING),
-                Submitted.nothing(),
+                FormData.empty(),
                 List.of()));
     assertTrue(may.contains("value=\"approve\""), may);
     assertTrue(
@@ -312,10 +325,10 @@ class DraftPagesTest {
             "proposal.vm",
             ProposalPage.of(
                 caller(),
-                version(Stands.WAITS, false),
+                version(Status.WAITS, false),
                 true,
-                new ProposalPage.Told(CHANGES, List.of(), Optional.empty(), List.of()),
-                Submitted.nothing(),
+                new ProposalPage.Impact(CHANGES, List.of(), Optional.empty(), List.of()),
+                FormData.empty(),
                 List.of()));
     assertFalse(not.contains("value=\"approve\""), not);
     assertTrue(not.contains("Nobody is left who can approve it"), not);
@@ -323,9 +336,9 @@ class DraftPagesTest {
   }
 
   @Test
-  void tell_of_each_version_how_it_stands_and_compare_any_two() {
+  void show_the_status_of_each_version_and_compare_any_two() {
     List<VersionView> all =
-        List.of(version(Stands.SCHEDULED, false), version(Stands.IN_FORCE, false));
+        List.of(version(Status.SCHEDULED, false), version(Status.IN_FORCE, false));
     List<Link> choices = List.of(Link.to("Version 2", "2"), Link.to("Template: The core", "core"));
     String html = page("versions.vm", VersionsPage.of(caller(), all, List.of(), choices));
     assertTrue(html.contains("/policy/versions/3/withdrawal"), html);
@@ -333,7 +346,7 @@ class DraftPagesTest {
     VersionView first =
         new VersionView(
             1,
-            Stands.IN_FORCE,
+            Status.IN_FORCE,
             LocalDate.of(2026, 1, 1),
             Optional.of(policy()),
             0,
@@ -347,8 +360,9 @@ class DraftPagesTest {
     for (List<TemplateView> with : List.of(List.of(TEMPLATE), List.<TemplateView>of())) {
       String came =
           with.isEmpty() ? "Shipped with the service" : "Begun with the template “The core”";
-      String one = page("versions.vm", VersionsPage.of(caller(), List.of(first), with, choices));
-      assertTrue(one.contains(came), one);
+      String singleVersionPage =
+          page("versions.vm", VersionsPage.of(caller(), List.of(first), with, choices));
+      assertTrue(singleVersionPage.contains(came), singleVersionPage);
     }
     assertTrue(html.contains("<option value=\"core\">Template: The core"), html);
     String compared =
@@ -356,22 +370,23 @@ class DraftPagesTest {
             "compare.vm",
             VersionsComparedPage.of(
                 caller(),
-                ComparedTexts.Text.of(TEMPLATE),
-                ComparedTexts.Text.of(all.get(0)).orElseThrow(),
+                ComparablePolicyTexts.Text.of(TEMPLATE),
+                ComparablePolicyTexts.Text.of(all.get(0)).orElseThrow(),
                 CHANGES,
                 choices));
     assertTrue(compared.contains("The template “The core” and version 3"), compared);
     String withdrawal =
         page(
             "withdrawal.vm",
-            WithdrawalPage.of(caller(), all.get(0), List.of(KEPT), Submitted.nothing(), List.of()));
+            VersionWithdrawalPage.of(
+                caller(), all.get(0), List.of(KEPT), FormData.empty(), List.of()));
     assertTrue(withdrawal.contains("They hold from 1 March 2026 all the same"), withdrawal);
   }
 
   private static String send(List<String> approvers, boolean unchanged, List<FieldError> wrong) {
     return page(
         "send.vm",
-        SendPage.of(
+        SubmitDraftPage.of(
             caller(),
             draft(List.of()),
             approvers,
@@ -379,12 +394,12 @@ class DraftPagesTest {
             CHANGES,
             UNDOING,
             NOW,
-            Submitted.nothing(),
+            FormData.empty(),
             wrong));
   }
 
   @Test
-  void say_before_a_draft_is_sent_who_approves_it_and_what_keeps_it() {
+  void say_before_a_draft_is_sent_who_approves_it_and_what_blocks_it() {
     String send = send(List.of("Ben Yardley"), false, List.of());
     assertTrue(send.contains("Version 4 takes effect on 1 March 2026 and does not have"), send);
     assertTrue(send.contains("Ben Yardley. Nobody approves what they wrote"), send);
@@ -401,24 +416,25 @@ class DraftPagesTest {
 
   @Test
   void write_one_part_alone_and_leave_every_other_byte() {
-    DraftText agencies = new DraftText("policy", "agencies");
+    DraftTextSelector agencies = new DraftTextSelector("policy", "agencies");
     String alone = agencies.of(policy()).orElseThrow();
     assertTrue(alone.startsWith("agencies:"), alone);
-    PolicyText changed = agencies.with(alone.replaceFirst("name: ", "name: New "), policy());
+    PolicyText changed = agencies.replaceIn(alone.replaceFirst("name: ", "name: New "), policy());
     assertEquals(policy().text().length() + 4, changed.text().length());
-    assertEquals(policy(), agencies.with(alone, policy()));
-    assertTrue(new DraftText("policy", "nothing").of(policy()).isEmpty());
+    assertEquals(policy(), agencies.replaceIn(alone, policy()));
+    assertTrue(new DraftTextSelector("policy", "nothing").of(policy()).isEmpty());
   }
 
   /** Two drafts may have the same revision number. */
   @Test
-  void take_no_form_that_was_made_from_another_draft() {
-    DraftRow one = new DraftRow("01jgaaaaaa", "Changes to version 2", 2, DraftRow.State.OPEN, 2);
+  void reject_a_form_from_another_draft() {
+    DraftRow draftRow =
+        new DraftRow("01jgaaaaaa", "Changes to version 2", 2, DraftRow.State.OPEN, 2);
     DraftRow other = new DraftRow("01jgbbbbbb", "Changes to version 2", 2, DraftRow.State.OPEN, 2);
-    String sent = SeenRevision.of(one, 2);
-    assertEquals(2, SeenRevision.in(sent, one));
-    assertEquals(Optional.empty(), SeenRevision.within(sent, other));
-    assertEquals(2, SeenRevision.in("2", other), "as earlier pages wrote it");
+    String sent = DraftRevisionToken.of(draftRow, 2);
+    assertEquals(2, DraftRevisionToken.parse(sent, draftRow));
+    assertEquals(Optional.empty(), DraftRevisionToken.find(sent, other));
+    assertEquals(2, DraftRevisionToken.parse("2", other), "as earlier pages wrote it");
   }
 
   @Test
@@ -430,19 +446,20 @@ class DraftPagesTest {
                 caller(),
                 Optional.of(draft(1, List.of())),
                 List.of(),
-                List.of(version(Stands.SCHEDULED, false)),
+                List.of(version(Status.SCHEDULED, false)),
                 List.of(),
                 List.of(),
                 List.of(),
-                Submitted.nothing()));
+                FormData.empty()));
     assertTrue(html.contains("Version 2, from which this draft was made, was withdrawn"), html);
     assertTrue(html.contains("Version 3 takes effect on 1 February 2026."), html);
     assertTrue(html.contains("This draft changes version 1."), html);
   }
 
-  private static FileText file(String name, byte[] content) {
-    return FileText.of(
-        Optional.of(new ChosenFile(name, Octets.of(content), false)), draft(List.of()).draft());
+  private static UploadedPolicyText file(String name, byte[] content) {
+    return UploadedPolicyText.of(
+        Optional.of(new UploadedFormFile(name, ByteString.of(content), false)),
+        draft(List.of()).draft());
   }
 
   private static byte[] latin(String text) {
@@ -450,21 +467,22 @@ class DraftPagesTest {
   }
 
   @Test
-  void take_a_file_however_its_text_was_saved() {
+  void accept_a_file_in_any_text_encoding() {
     for (Charset saved :
         List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16, Charset.forName("Cp1252"))) {
-      FileText file = file("policy.yaml", "name: Café\r\n".getBytes(saved));
+      UploadedPolicyText file = file("policy.yaml", "name: Café\r\n".getBytes(saved));
       assertEquals(List.of(), file.wrong());
       assertEquals("name: Café\r\n", file.text());
     }
-    String downloaded = FileText.name("policy", draft(List.of()).draft());
+    String downloaded = UploadedPolicyText.downloadName("policy", draft(List.of()).draft());
     assertEquals(Optional.of(2), file("Copy of " + downloaded, new byte[] {'a'}).revision());
     assertEquals(Optional.empty(), file("policy.yaml", new byte[] {'a'}).revision());
   }
 
   @Test
-  void refuse_a_file_that_is_no_text_in_plain_words() {
-    FileText word = file("Policy.docx", latin("PK\3\4 [Content_Types].xml word/document.xml"));
+  void refuse_a_non_text_file_with_a_clear_message() {
+    UploadedPolicyText word =
+        file("Policy.docx", latin("PK\3\4 [Content_Types].xml word/document.xml"));
     assertEquals("“Policy.docx” is a Word document", word.wrong().get(0).reason().says());
     assertEquals(
         "“Policy.rtf” is formatted text (RTF)",
@@ -475,21 +493,21 @@ class DraftPagesTest {
     assertEquals(
         "“a.yaml” is not a text file",
         file("a.yaml", latin("name: x\0\0")).wrong().get(0).reason().says());
-    FileText large =
-        FileText.of(
-            Optional.of(new ChosenFile("all.yaml", Octets.utf8(""), true)),
+    UploadedPolicyText large =
+        UploadedPolicyText.of(
+            Optional.of(new UploadedFormFile("all.yaml", ByteString.utf8(""), true)),
             draft(List.of()).draft());
     assertEquals("“all.yaml” is too large for a policy", large.wrong().get(0).reason().says());
     String html =
         page(
             "text.vm",
-            TextPage.of(
+            DraftTextPage.of(
                 caller(),
-                new DraftText("policy", ""),
+                new DraftTextSelector("policy", ""),
                 "2",
                 policy().text(),
                 "",
-                DraftText.parts(policy()),
+                DraftTextSelector.parts(policy()),
                 List.of(),
                 word.wrong()));
     assertTrue(html.contains("id=\"file-error\""), html);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.plain.PlainPolicy;
-import org.candour.web.Render;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.policy.tasks.OpenQuestions.Question;
 import org.candour.web.shared.Page;
@@ -28,18 +28,19 @@ class OpenQuestionsTest {
             .toList()
             .contains("Safeguarding partners: Quorum"),
         open::toString);
-    assertEquals(POLICY.readings().size(), open.readings().size());
+    assertEquals(POLICY.rulesToConfirm().size(), open.readings().size());
     String html =
-        Render.page(
+        TestPageRenderer.page(
             "policy/tasks.vm",
             Page.plain("Tasks"),
-            new TasksPage("/here", "/p/a/policy", List.of(), open, ErrorSummary.of(List.of())));
+            new SetupTasksPage(
+                "/here", "/p/a/policy", List.of(), open, ErrorSummary.of(List.of())));
     assertTrue(html.contains("name=\"at\" value=\"bodies.safeguarding-partners.quorum\""), html);
     assertTrue(html.contains("Leave it not set"), html);
   }
 
   @Test
-  void is_off_the_list_once_it_was_looked_at() {
+  void is_off_the_list_once_reviewed() {
     OpenQuestions open = OpenQuestions.of(POLICY, Set.of());
     Question first = open.notSet().get(0);
     OpenQuestions then = OpenQuestions.of(POLICY, Set.of(first.sentence()));

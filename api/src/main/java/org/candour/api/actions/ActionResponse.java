@@ -1,0 +1,74 @@
+package org.candour.api.actions;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.json.JsonResponse;
+import org.candour.casework.actions.ActionView;
+import org.candour.criteria.Value;
+import org.candour.engine.actions.ActionStatus;
+import org.candour.tenancy.PersonId;
+import org.candour.time.EventTime;
+
+/**
+ * An action as visible to the caller.
+ *
+ * @param recommendation the text of the recommendation it addresses, if the caller has access to
+ *     the case
+ * @param person the responsible person; absent if the agency is to choose one
+ * @param by the due date
+ * @param reports whether the caller may report progress
+ * @param evidence the names of attached files
+ */
+public record ActionResponse(
+    String reference,
+    String action,
+    Value what,
+    Optional<String> recommendation,
+    String review,
+    String agency,
+    String agencyName,
+    Optional<PersonId> person,
+    LocalDate by,
+    ActionStatus.State state,
+    boolean reports,
+    List<String> evidence,
+    List<ActionUpdateResponse> said)
+    implements JsonResponse {
+
+  /**
+   * A progress report or a response to one.
+   *
+   * @param place the sequence number of its journal entry
+   * @param came the action's resulting state
+   */
+  public record ActionUpdateResponse(
+      long place, EventTime when, String by, ActionStatus.State came, Optional<Value> text) {}
+
+  static ActionResponse of(ActionView view) {
+    ActionStatus action = view.action();
+    return new ActionResponse(
+        view.reference(),
+        action.action(),
+        action.what(),
+        view.recommendation(),
+        action.review(),
+        action.agency(),
+        view.owner(),
+        action.person(),
+        action.by(),
+        action.state(),
+        view.reports(),
+        view.evidence(),
+        action.said().stream()
+            .map(
+                update ->
+                    new ActionUpdateResponse(
+                        update.place(),
+                        update.when(),
+                        view.name(update.by()),
+                        update.came(),
+                        update.text()))
+            .toList());
+  }
+}

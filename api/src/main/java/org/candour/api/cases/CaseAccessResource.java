@@ -1,0 +1,78 @@
+package org.candour.api.cases;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ProblemException;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.TenantUser;
+import org.candour.edge.MaxBodySize;
+
+/** REST endpoint for viewing and changing who has access to a case. */
+@Path("partnerships/{partnership}/cases/{reference}/access")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class CaseAccessResource {
+  private static final int MAX_BODY_BYTES = 64 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  /**
+   * Returns the access list to users who decide access requests or may declare conflicts of
+   * interest for others. An agency's contact sees only that agency's representatives.
+   */
+  @GET
+  public CaseAccessResponse read(
+      @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
+    TenantUser who = callers.caller(partnership).who();
+    return casework
+        .access()
+        .view(who, reference)
+        .map(CaseAccessResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Executes the access command selected by {@code do}. The response contains no case content. */
+  @POST
+  @Path("entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response record(
+      @PathParam("partnership") String partnership,
+      @PathParam("reference") String reference,
+      JsonRequest form,
+      @Context HttpHeaders headers) {
+    TenantUser who = callers.caller(partnership).who();
+    Command.OnAccess command = AccessCommandParser.read(form);
+    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
+    form.validate();
+    return OutcomeResponses.withoutETag(
+        casework.access().execute(who, reference, command, terms),
+        Response.Status.OK,
+        accessResult -> new AccessRecorded(accessResult.reference(), accessResult.open()));
+  }
+
+  /**
+   * Confirms that the command was recorded.
+   *
+   * @param open whether the caller still has access to the case
+   */
+  public record AccessRecorded(String reference, boolean open) implements JsonResponse {}
+}

@@ -1,0 +1,37 @@
+package org.candour.api.cases;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.json.JsonRequest;
+import org.candour.casework.Casework;
+import org.candour.casework.command.TenantUser;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+
+/** REST endpoint for case search. Uses POST to keep names out of URLs. */
+@Path("partnerships/{partnership}/find")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class CaseSearchResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  /** One page of the cases and meetings that match a reference, name or word. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RateLimited(RateLimit.COMPARISON)
+  public CaseSearchResponse find(@PathParam("partnership") String partnership, JsonRequest form) {
+    TenantUser who = callers.caller(partnership).who();
+    String text = form.text("text");
+    int page = form.optionalNumber("page").orElse(1);
+    form.validate();
+    return CaseSearchResponse.of(casework.lists().search(who, text, page));
+  }
+}

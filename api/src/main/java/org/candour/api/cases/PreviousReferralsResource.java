@@ -1,0 +1,47 @@
+package org.candour.api.cases;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.view.FrameworkAnswerParsers;
+import org.candour.casework.Casework;
+import org.candour.casework.request.Caller;
+import org.candour.criteria.Facts;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+
+/**
+ * REST endpoint that finds earlier cases about the same person. Uses POST to keep names out of
+ * URLs.
+ */
+@Path("partnerships/{partnership}/referred-before")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class PreviousReferralsResource {
+  /** The same body size limit as a referral, in bytes. */
+  private static final int MAX_BODY_BYTES = 256 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  /** Returns the cases accessible to the caller that match a referral's facts. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  @RateLimited(RateLimit.COMPARISON)
+  public CaseSearchResponse find(@PathParam("partnership") String partnership, JsonRequest form) {
+    Caller caller = callers.caller(partnership);
+    Facts facts =
+        new Facts(FrameworkAnswerParsers.facts(caller.framework()).parseAll(form, "facts"));
+    form.validate();
+    return CaseSearchResponse.of(casework.lists().referredBefore(caller.who(), facts));
+  }
+}

@@ -1,0 +1,103 @@
+package org.candour.api.cases;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.RuleResponse;
+import org.candour.api.view.FindingResponse;
+import org.candour.casework.request.Caller;
+import org.candour.criteria.Criterion;
+import org.candour.criteria.Facts;
+import org.candour.form.Field;
+import org.candour.framework.Framework;
+import org.candour.pathway.ReviewType;
+
+/**
+ * The referral forms defined by the policy in force.
+ *
+ * @param framework the policy version
+ * @param agencies the agencies on whose behalf the caller may refer
+ */
+public record ReferralFormsResponse(
+    int framework, List<QuestionResponse.OptionResponse> agencies, List<FormResponse> forms)
+    implements JsonResponse {
+
+  /**
+   * The referral form for one review type.
+   *
+   * @param onlyWhen the condition a case must meet; absent if there is none
+   * @param until the last day on which a referral may be received
+   * @param facts the questions answered under {@code facts}
+   * @param answers the questions answered under {@code answers}
+   */
+  public record FormResponse(
+      String type,
+      String name,
+      RuleResponse rule,
+      Optional<ConditionResponse> onlyWhen,
+      Optional<LocalDate> until,
+      List<AskedResponse> facts,
+      List<AskedResponse> answers) {}
+
+  /**
+   * A question on the form.
+   *
+   * @param needed whether an answer is required when the question applies
+   * @param onlyWhen the condition under which it applies; absent if it always does
+   */
+  public record AskedResponse(
+      QuestionResponse ask, boolean needed, Optional<ConditionResponse> onlyWhen) {}
+
+  /**
+   * A condition on the facts of a case.
+   *
+   * @param facts the IDs of the facts it reads
+   * @param test the condition, evaluated with no facts known
+   */
+  public record ConditionResponse(List<String> facts, FindingResponse test) {
+    static ConditionResponse of(Criterion on) {
+      return new ConditionResponse(
+          on.factIds().distinct().sorted().toList(), FindingResponse.of(on.evaluate(Facts.none())));
+    }
+  }
+
+  static ReferralFormsResponse of(Caller caller) {
+    Framework framework = caller.framework();
+    return new ReferralFormsResponse(
+        framework.version(),
+        framework.agencies().values().stream()
+            .filter(agency -> caller.runs() || caller.agencies().contains(agency.id()))
+            .map(agency -> new QuestionResponse.OptionResponse(agency.id(), agency.name()))
+            .toList(),
+        framework.reviews().values().stream().map(type -> form(type, framework)).toList());
+  }
+
+  private static FormResponse form(ReviewType type, Framework framework) {
+    return new FormResponse(
+        type.id(),
+        type.name(),
+        RuleResponse.of(type.rule()),
+        type.onlyWhen().map(ConditionResponse::of),
+        type.until(),
+        framework.facts().values().stream()
+            .filter(fact -> type.referral().facts().contains(fact.id()))
+            .map(fact -> fact(fact, type))
+            .toList(),
+        type.referral().asks().stream()
+            .map(
+                ask ->
+                    new AskedResponse(
+                        QuestionResponse.of(ask),
+                        ask.rule().isPresent(),
+                        ask.onlyWhen().map(ConditionResponse::of)))
+            .toList());
+  }
+
+  /** A fact is required if it determines whether this review type is available. */
+  private static AskedResponse fact(Field fact, ReviewType type) {
+    boolean decides =
+        type.onlyWhen().stream().flatMap(Criterion::factIds).anyMatch(fact.id()::equals);
+    return new AskedResponse(QuestionResponse.of(fact), decides, Optional.empty());
+  }
+}

@@ -1,0 +1,75 @@
+package org.candour.api.cases;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.problem.ReasonResponse;
+import org.candour.api.problem.RuleResponse;
+import org.candour.api.view.FindingResponse;
+import org.candour.engine.progress.ReviewEnding;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.pathway.WeightedCriterion;
+import org.candour.time.EventTime;
+
+/**
+ * A review within a case: its criteria tests with their sub-conditions, its steps and the possible
+ * next acts.
+ *
+ * @param framework the framework version it uses
+ * @param opened when its referral was received
+ * @param agency the referring agency
+ * @param closed what ended the review, which may simply be its last step
+ * @param prohibits what is prohibited in this review for such a case
+ */
+public record ReviewResponse(
+    String review,
+    TypeResponse type,
+    int framework,
+    EventTime opened,
+    String agency,
+    List<TestResponse> tests,
+    List<StepResponse> steps,
+    List<OfferResponse> next,
+    Optional<ClosedResponse> closed,
+    List<ReasonResponse> prohibits) {
+
+  /** The step that ended a review, and its outcome. */
+  public record ClosedResponse(String step, String outcome, EventTime when, RuleResponse rule) {
+    static ClosedResponse of(ReviewEnding closed) {
+      return new ClosedResponse(
+          closed.by().id(), closed.outcome(), closed.when(), RuleResponse.of(closed.rule()));
+    }
+  }
+
+  /** The review type as defined by the framework. */
+  public record TypeResponse(String id, String name, RuleResponse rule) {}
+
+  /** A criteria test and its result. Tests inform a decision but do not make it. */
+  public record TestResponse(
+      RuleResponse rule,
+      String name,
+      WeightedCriterion.Strength strength,
+      FindingResponse finding) {
+    static TestResponse of(ReviewStatus.TestReport report) {
+      return new TestResponse(
+          RuleResponse.of(report.test().rule()),
+          report.test().name(),
+          report.test().strength(),
+          FindingResponse.of(report.finding()));
+    }
+  }
+
+  public static ReviewResponse of(ReviewStatus review) {
+    return new ReviewResponse(
+        review.review(),
+        new TypeResponse(
+            review.type().id(), review.type().name(), RuleResponse.of(review.type().rule())),
+        review.version(),
+        review.opened(),
+        review.agency(),
+        review.tests().stream().map(TestResponse::of).toList(),
+        review.steps().stream().map(StepResponse::of).toList(),
+        review.offers().stream().map(OfferResponse::of).toList(),
+        review.ended().map(ClosedResponse::of),
+        ReasonResponse.all(review.prohibited()));
+  }
+}

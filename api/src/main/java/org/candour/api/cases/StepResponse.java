@@ -1,0 +1,61 @@
+package org.candour.api.cases;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.api.problem.ReasonResponse;
+import org.candour.api.problem.RuleResponse;
+import org.candour.api.view.DueResponse;
+import org.candour.engine.progress.StepStatus;
+import org.candour.pathway.Step;
+import org.candour.time.EventTime;
+
+/**
+ * A review step and its status.
+ *
+ * @param kind {@code obligation}, {@code decision} or {@code endorsement}
+ * @param waitsFor why it cannot start yet
+ * @param outcome its outcome
+ * @param place the sequence number of the entry that completed it
+ * @param planned its most recently planned date
+ * @param silence why it is deemed answered although no answer arrived in time
+ * @param byAgency each agency's answer, where every involved agency must respond
+ */
+public record StepResponse(
+    String step,
+    String name,
+    Class<? extends Step> kind,
+    RuleResponse rule,
+    DueResponse.Owes owner,
+    StepStatus.State state,
+    List<ReasonResponse> waitsFor,
+    List<DueResponse> due,
+    Optional<OutcomeResponse> outcome,
+    Optional<Long> place,
+    Optional<EventTime> met,
+    Optional<EventTime> planned,
+    Optional<ReasonResponse> silence,
+    Map<String, String> byAgency) {
+
+  /** The ID and label of an option, outcome or answer. */
+  public record OutcomeResponse(String id, String label) {}
+
+  public static StepResponse of(StepStatus standing) {
+    Step step = standing.step();
+    return new StepResponse(
+        step.id(),
+        step.name(),
+        step.getClass(),
+        RuleResponse.of(step.rule()),
+        new DueResponse.Owes(step.owner().code(), step.owner().name()),
+        standing.state(),
+        ReasonResponse.all(standing.waitsFor()),
+        DueResponse.all(standing.due()),
+        standing.outcome().map(id -> new OutcomeResponse(id, standing.outcomeLabel().orElse(id))),
+        standing.place(),
+        standing.met(),
+        standing.planned(),
+        standing.answering().silence().map(silent -> ReasonResponse.of(silent.why())),
+        standing.byAgency());
+  }
+}

@@ -1,0 +1,42 @@
+package org.candour.api.cases;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.QueryParams;
+import org.candour.casework.Casework;
+import org.candour.casework.command.TenantUser;
+import org.jspecify.annotations.Nullable;
+
+/** REST endpoint for the caller's work list. */
+@Path("partnerships/{partnership}/work")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class WorkListResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  /**
+   * Returns the tasks due, soonest first. With {@code mineParam}, returns only the caller's own.
+   */
+  @GET
+  public WorkListResponse work(
+      @PathParam("partnership") String partnership,
+      @QueryParam("mine") @Nullable String mineParam,
+      @QueryParam("capped") @Nullable String capped,
+      @QueryParam("page") @Nullable String page) {
+    boolean mineOnly = QueryParams.flag("mine", mineParam);
+    boolean isCapped = QueryParams.flag("capped", capped);
+    TenantUser who = callers.caller(partnership).who();
+    int number = QueryParams.page(page);
+    return isCapped
+        ? WorkListResponse.capped(casework.lists().workCapped(who, mineOnly, number))
+        : WorkListResponse.of(casework.lists().work(who, mineOnly, number));
+  }
+}

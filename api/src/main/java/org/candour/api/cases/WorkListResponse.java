@@ -1,0 +1,96 @@
+package org.candour.api.cases;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.view.MeetingRowResponse;
+import org.candour.casework.request.ListRows;
+import org.candour.time.EventTime;
+
+/** The work list: tasks due, summary counts and upcoming meetings. */
+public record WorkListResponse(
+    Counts counts,
+    List<Row> due,
+    int page,
+    int pages,
+    long total,
+    Optional<Boolean> more,
+    List<MeetingRowResponse> meetings,
+    List<Request> requests,
+    List<ToConfirm> toConfirm)
+    implements JsonResponse {
+  /**
+   * A meeting record that the caller has yet to confirm or dispute.
+   *
+   * @param place the sequence number of the entry based on the meeting
+   * @param waits whether the entry takes effect only once confirmed
+   */
+  public record ToConfirm(String reference, long place, Instant recorded, boolean waits) {}
+
+  /** A case access request awaiting the business unit's decision. */
+  public record Request(String reference, String name, EventTime asked) {}
+
+  /** Summary counts. */
+  public record Counts(long openCases, long overdue, long dueThisWeek) {}
+
+  /**
+   * A task that is due.
+   *
+   * @param reference the case reference; empty for a recurring obligation outside any case
+   * @param body the body a recurring obligation belongs to; empty if none
+   * @param duty the recurring duty outside any review; absent for a meeting
+   * @param nobody a message, if no user is available to do the task
+   */
+  public record Row(
+      String reference,
+      String title,
+      String stepName,
+      String rule,
+      String owesName,
+      Instant dueBefore,
+      boolean overdue,
+      boolean mine,
+      Optional<String> body,
+      Optional<String> duty,
+      Optional<String> nobody) {
+    static Row of(ListRows.WorkRow row) {
+      return new Row(
+          row.reference(),
+          row.title(),
+          row.stepName(),
+          row.rule(),
+          row.owesName(),
+          row.dueBefore(),
+          row.overdue(),
+          row.mine(),
+          row.outside().map(ListRows.Outside::body),
+          row.outside().flatMap(ListRows.Outside::duty),
+          row.nobody());
+    }
+  }
+
+  static WorkListResponse of(ListRows.Work work) {
+    return of(work, Optional.empty());
+  }
+
+  static WorkListResponse capped(ListRows.Work work) {
+    return of(work, Optional.of(work.due().more()));
+  }
+
+  private static WorkListResponse of(ListRows.Work work, Optional<Boolean> more) {
+    ListRows.Counts counts = work.counts();
+    return new WorkListResponse(
+        new Counts(counts.openCases(), counts.overdue(), counts.dueThisWeek()),
+        work.due().rows().stream().map(Row::of).toList(),
+        work.due().number(),
+        work.due().pages(),
+        work.due().total(),
+        more,
+        work.meetings().stream().map(MeetingRowResponse::of).toList(),
+        work.requests().stream().map(r -> new Request(r.reference(), r.name(), r.asked())).toList(),
+        work.toConfirm().stream()
+            .map(r -> new ToConfirm(r.reference(), r.place(), r.recorded(), r.waits()))
+            .toList());
+  }
+}

@@ -1,0 +1,171 @@
+package org.candour.api.meetings;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.api.json.JsonResponse;
+import org.candour.api.problem.ReasonResponse;
+import org.candour.api.view.JournalEntryResponse;
+import org.candour.body.MeetingMode;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.engine.meetings.Invitees.Invitee;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.tenancy.PersonId;
+import org.candour.time.EventTime;
+
+/**
+ * A meeting of a body, with its attendance and the quorum for each item.
+ *
+ * @param tag the ETag
+ * @param chair the person chairing, if any
+ * @param agenda the standing items from the framework, in addition to cases
+ * @param seats the seats of the body
+ * @param maySit the people who may be marked present, and in which seats
+ * @param joiningLink the URL for joining online
+ * @param expected the expected attendees and their replies
+ */
+public record MeetingResponse(
+    String body,
+    String bodyName,
+    String meeting,
+    EventTime startsAt,
+    MeetingMode mode,
+    String tag,
+    List<AttendeeResponse> present,
+    List<AttendeeResponse> left,
+    Optional<String> chair,
+    List<ItemResponse> items,
+    List<AgendaItemResponse> agenda,
+    List<SeatResponse> seats,
+    List<CandidateResponse> maySit,
+    List<JournalEntryResponse> history,
+    Map<String, String> names,
+    Optional<String> joiningLink,
+    List<ExpectedResponse> expected)
+    implements JsonResponse {
+
+  /**
+   * An expected attendee.
+   *
+   * @param comes whether they will attend; absent if they have not replied
+   * @param deputy the deputy attending instead
+   * @param deputies the eligible deputies
+   */
+  public record ExpectedResponse(
+      String person,
+      String name,
+      List<String> seats,
+      Optional<Boolean> comes,
+      Optional<String> deputy,
+      List<String> deputies) {}
+
+  /** A seat of the body. */
+  public record SeatResponse(
+      String id,
+      String name,
+      Optional<String> agency,
+      int places,
+      boolean deputyAllowed,
+      boolean counts,
+      boolean votes) {}
+
+  /** A person whose appointment lets them attend. */
+  public record CandidateResponse(
+      String person, String name, String agency, List<String> seats, String capacity) {}
+
+  /**
+   * An agenda item.
+   *
+   * @param chair who chairs it, as text
+   * @param mayChair the participants eligible to chair it
+   * @param underChair why it cannot be decided under the current chair
+   * @param concluded its outcome, if concluded
+   * @param invited the people invited to this item, whose invitation gives access to it alone
+   */
+  public record ItemResponse(
+      String item,
+      String reference,
+      String title,
+      String review,
+      String step,
+      String stepName,
+      QuorumResponse quorum,
+      String chair,
+      List<String> mayChair,
+      Optional<ReasonResponse> underChair,
+      List<AttendeeResponse> takingPart,
+      int withdrawn,
+      Optional<String> concluded,
+      List<String> invited) {}
+
+  public static MeetingResponse of(MeetingView view) {
+    MeetingStatus now = view.standing();
+    return new MeetingResponse(
+        now.body(),
+        now.bodyName(),
+        now.meeting(),
+        now.startsAt(),
+        now.mode(),
+        view.tag(),
+        AttendeeResponse.all(now.present()),
+        AttendeeResponse.all(now.left()),
+        now.chair().map(PersonId::value),
+        now.items().stream().map(item -> item(view, item)).toList(),
+        AgendaItemResponse.all(view.agenda()),
+        view.seats().stream()
+            .map(
+                s ->
+                    new SeatResponse(
+                        s.id(),
+                        s.name(),
+                        s.agency(),
+                        s.places(),
+                        s.deputyAllowed(),
+                        s.counts(),
+                        s.votes()))
+            .toList(),
+        view.maySit().stream()
+            .map(
+                c ->
+                    new CandidateResponse(
+                        c.person(), c.name(), c.agency(), c.seats(), c.capacity()))
+            .toList(),
+        view.history().stream()
+            .map(e -> JournalEntryResponse.of(e, view.names(), Optional.empty(), Optional.empty()))
+            .toList(),
+        view.names(),
+        Optional.of(view.link()).filter(link -> !link.isEmpty()),
+        view.expected().stream().map(invitee -> expected(view, invitee)).toList());
+  }
+
+  private static ExpectedResponse expected(MeetingView view, Invitee invitee) {
+    String person = invitee.person().value();
+    return new ExpectedResponse(
+        person,
+        view.names().getOrDefault(person, person),
+        invitee.seats(),
+        invitee.said().map(meetingAnswered -> meetingAnswered.comes()),
+        invitee.said().flatMap(meetingAnswered -> meetingAnswered.deputy()).map(PersonId::value),
+        invitee.deputies().stream().map(PersonId::value).toList());
+  }
+
+  private static ItemResponse item(MeetingView view, MeetingStatus.ItemStanding item) {
+    Optional<MeetingView.CaseLabel> caseLabel =
+        Optional.ofNullable(view.cases().get(item.caseId()));
+    return new ItemResponse(
+        item.item(),
+        caseLabel.map(MeetingView.CaseLabel::reference).orElse(""),
+        caseLabel.map(MeetingView.CaseLabel::title).orElse(""),
+        item.review(),
+        item.step(),
+        caseLabel.map(MeetingView.CaseLabel::stepName).orElse(item.step()),
+        QuorumResponse.of(item.quorum()),
+        item.chair(),
+        item.mayChair().stream().map(PersonId::value).toList(),
+        item.underChair().map(ReasonResponse::of),
+        AttendeeResponse.all(item.sitting().present()),
+        item.sitting().withdrawn(),
+        item.concluded(),
+        item.invited().stream().map(PersonId::value).toList());
+  }
+}

@@ -1,0 +1,74 @@
+package org.candour.api.meetings;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.problem.RuleResponse;
+import org.candour.api.view.DueResponse;
+import org.candour.body.frequency.Frequency;
+import org.candour.casework.meetings.BodyView;
+import org.candour.criteria.Value;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.DutyDone;
+import org.candour.pathway.RecurringDuty;
+import org.candour.time.EventTime;
+
+/**
+ * A standing duty outside any review, with its status.
+ *
+ * @param body the body it belongs to, if any
+ * @param often its frequency, as text
+ * @param tells who receives the result
+ * @param mayRecord whether the caller may record its completion
+ */
+public record StandingDutyResponse(
+    String duty,
+    String name,
+    Optional<String> body,
+    RuleResponse rule,
+    DueResponse.Owes owner,
+    List<String> often,
+    List<String> tells,
+    List<RecurringObligationResponse> standing,
+    List<DoneResponse> done,
+    boolean mayRecord) {
+
+  /**
+   * A recorded completion.
+   *
+   * @param place the sequence number of its journal entry
+   * @param note the result
+   */
+  public record DoneResponse(long place, EventTime happened, String by, Optional<String> note) {
+    static DoneResponse of(JournalEntry entry) {
+      return new DoneResponse(
+          entry.place(),
+          entry.stamp().happened(),
+          entry.stamp().by().person().value(),
+          Optional.ofNullable(entry.what().answers().get(DutyDone.NOTE))
+              .map(Value::open)
+              .map(Value::words));
+    }
+  }
+
+  /** Returns a body's duties in framework order. */
+  public static List<StandingDutyResponse> all(BodyView view) {
+    return view.duties().stream().map(duty -> of(duty, view)).toList();
+  }
+
+  private static StandingDutyResponse of(RecurringDuty duty, BodyView view) {
+    return new StandingDutyResponse(
+        duty.id(),
+        duty.name(),
+        duty.body(),
+        RuleResponse.of(duty.rule()),
+        new DueResponse.Owes(duty.owner().code(), duty.owner().name()),
+        duty.frequencies().stream().map(Frequency::words).toList(),
+        duty.tells(),
+        RecurringObligationResponse.all(view.standing(duty.id())),
+        view.done().stream()
+            .filter(e -> e.what() instanceof DutyDone dutyDone && dutyDone.duty().equals(duty.id()))
+            .map(DoneResponse::of)
+            .toList(),
+        view.mine().contains(duty.id()));
+  }
+}

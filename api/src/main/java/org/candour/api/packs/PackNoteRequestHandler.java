@@ -1,0 +1,46 @@
+package org.candour.api.packs;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.Problem;
+import org.candour.api.problem.ProblemException;
+import org.candour.api.problem.ProblemType;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.packs.PackService;
+import org.candour.casework.packs.PackTarget;
+import org.candour.casework.packs.PackView;
+import org.candour.rule.Reason;
+
+/** Handles requests to save the caller's private note on a part of a pack. */
+final class PackNoteRequestHandler {
+  /** Body size limit in bytes. */
+  static final int MAX_BODY_BYTES = 128 * 1024;
+
+  private PackNoteRequestHandler() {}
+
+  /**
+   * Saves the note. Opens the pack first, because the response contains all of it and the access
+   * must be logged.
+   */
+  static PackResponse save(
+      PackService desk, TenantUser who, PackTarget of, int number, JsonRequest form) {
+    int part = form.number("part");
+    String text = form.optionalLongText("text", PackService.MAX_NOTE_LENGTH).orElse("");
+    form.validate();
+    PackView pack = desk.view(who, of, number).orElseThrow(ProblemException::notFound);
+    Optional<String> key =
+        pack.parts().stream().skip(part - 1L).findFirst().map(PackView.Part::key);
+    return key.flatMap(partKey -> desk.note(who, of, number, partKey, text))
+        .map(PackResponse::of)
+        .orElseThrow(PackNoteRequestHandler::refused);
+  }
+
+  private static ProblemException refused() {
+    Reason why =
+        Reason.integrity("part", "No note can be kept on this part.")
+            .withRemedy("Choose a part of the pack that is shown to you and is about a case.");
+    return new ProblemException(
+        Problem.of(ProblemType.REFUSED, "The note was not kept.", List.of(why)));
+  }
+}

@@ -1,0 +1,43 @@
+package org.candour.api.policy;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.json.JsonRequest;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+
+/** REST endpoint with which a partnership confirms interpretations of unclear source documents. */
+@Path("partnerships/{partnership}/policy/readings")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ConfirmedInterpretationsResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  /** Confirms how the policy in force interprets a rule. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response confirm(
+      @PathParam("partnership") String partnership,
+      JsonRequest form,
+      @Context HttpHeaders headers) {
+    String rule = form.text("rule");
+    form.validate();
+    return PolicyVersionResponse.execute(
+        casework.versions(),
+        callers.tenantUser(partnership),
+        new Command.ConfirmReading(rule),
+        new CommandOptionsParser(headers).idempotencyKeyOnly());
+  }
+}

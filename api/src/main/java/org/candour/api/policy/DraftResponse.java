@@ -1,0 +1,92 @@
+package org.candour.api.policy;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.frameworks.FrameworkCheckResource.DefectResponse;
+import org.candour.api.json.JsonResponse;
+import org.candour.casework.policy.DraftView;
+import org.candour.casework.request.PolicyTextService;
+import org.candour.casework.store.policy.ChangedSentence;
+import org.candour.casework.store.policy.DraftRow;
+import org.candour.casework.store.policy.RevisionRow;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+
+/**
+ * A policy draft with its text.
+ *
+ * @param newer whether it lacks the changes of a version published since
+ * @param withdrawn its base version, if that was withdrawn and the draft still contains its changes
+ * @param clashes merge conflicts with another user's edits, which prevented the save
+ */
+public record DraftResponse(
+    DraftLine draft,
+    boolean newer,
+    Optional<Integer> withdrawn,
+    String text,
+    String examples,
+    List<DefectResponse> defects,
+    List<DefectResponse> warnings,
+    List<SaveResponse> revisions,
+    List<PolicyTextService.MergeConflict> clashes)
+    implements JsonResponse {
+
+  /**
+   * A summary of a draft.
+   *
+   * @param left why it may be obsolete
+   */
+  public record DraftLine(
+      String draft,
+      String title,
+      int basedOn,
+      DraftRow.State state,
+      int revision,
+      Optional<String> left) {
+    static DraftLine of(DraftRow row, String left) {
+      return new DraftLine(
+          row.id(),
+          row.title(),
+          row.basedOn(),
+          row.state(),
+          row.revision(),
+          Optional.of(left).filter(reason -> !reason.isEmpty()));
+    }
+  }
+
+  /** A saved revision. */
+  public record SaveResponse(
+      int revision,
+      String by,
+      Instant at,
+      RevisionRow.Kind kind,
+      Optional<Integer> undoes,
+      List<ChangedSentence> changes) {
+    static SaveResponse of(RevisionRow row, DraftView draft) {
+      return new SaveResponse(
+          row.revision(),
+          draft.name(row),
+          row.at(),
+          row.kind(),
+          Optional.of(row.undoes()).filter(number -> number > 0),
+          row.changes());
+    }
+  }
+
+  static DraftResponse of(DraftView draft) {
+    FrameworkReadResult read =
+        new FrameworkReader().read(draft.policy().text().getBytes(StandardCharsets.UTF_8));
+    return new DraftResponse(
+        DraftLine.of(draft.draft(), ""),
+        draft.newer(),
+        Optional.of(draft.draft().basedOn()).filter(baseVersion -> draft.keepsWithdrawn()),
+        draft.policy().text(),
+        draft.policy().examples(),
+        read.defects().stream().map(DefectResponse::of).toList(),
+        read.warnings().stream().map(DefectResponse::of).toList(),
+        draft.revisions().stream().map(revisionRow -> SaveResponse.of(revisionRow, draft)).toList(),
+        draft.clashes());
+  }
+}

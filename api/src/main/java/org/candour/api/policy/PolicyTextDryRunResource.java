@@ -1,0 +1,75 @@
+package org.candour.api.policy;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.frameworks.CaseDryRunResponse;
+import org.candour.api.problem.ProblemException;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.moves.DryRunService;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.proof.ByteString;
+
+/**
+ * REST endpoint for a dry run of externally maintained policy text against open cases. No draft is
+ * created.
+ */
+@Path("partnerships/{partnership}/frameworks/trial/cases")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class PolicyTextDryRunResource {
+  private static final int MAX_BODY_BYTES = 1024 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** Starts a dry run of the policy that submitting this text would propose. */
+  @POST
+  @Consumes("application/yaml")
+  @MaxBodySize(MAX_BODY_BYTES)
+  @RateLimited(RateLimit.TRIAL)
+  public Response begin(byte[] yaml) {
+    TenantUser who = callers.tenantUser(partnership);
+    Command.ProposeText proposed =
+        new Command.ProposeText(
+            DraftsResource.decodeText(yaml), Optional.empty(), LocalDate.EPOCH, "", false);
+    return Response.accepted(
+            casework
+                .versions()
+                .mergeImport(who, proposed)
+                .map(text -> ByteString.utf8(text.policy().text()))
+                .flatMap(
+                    text -> casework.trials().begin(who, DryRunService.textOf(who.person()), text))
+                .map(CaseDryRunResponse::of)
+                .orElseThrow(ProblemException::notFound))
+        .build();
+  }
+
+  /** Returns the dry run's progress and findings. */
+  @GET
+  public CaseDryRunResponse status() {
+    TenantUser who = callers.tenantUser(partnership);
+    return casework
+        .trials()
+        .view(who, DryRunService.textOf(who.person()))
+        .map(CaseDryRunResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

@@ -1,0 +1,102 @@
+package org.candour.api.returns;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.view.FrameworkAnswerParsers;
+import org.candour.casework.command.Command;
+import org.candour.casework.returns.ReturnLocator;
+import org.candour.framework.Framework;
+
+/** Parses requests for an agency's return commands. The {@code do} field selects the command. */
+public final class ReturnCommandParser {
+  /** The return and framework that a request applies to. */
+  private record ReturnTarget(ReturnLocator at, Framework framework) {}
+
+  private static final Map<String, BiFunction<JsonRequest, ReturnTarget, Command.OnReturn>>
+      PARSERS =
+          new TreeMap<>(
+              Map.of(
+                  "save-return", ReturnCommandParser::save,
+                  "send-return", ReturnCommandParser::send,
+                  "ask-for-word", ReturnCommandParser::requestApproval,
+                  "hand-back-return", ReturnCommandParser::handBack,
+                  "take-back-return", (form, returnTarget) -> withdraw(returnTarget)));
+
+  private ReturnCommandParser() {}
+
+  /** Returns the allowed values of {@code do}. */
+  public static Set<String> names() {
+    return PARSERS.keySet();
+  }
+
+  /** Parses the command. Validation errors are collected in the form. */
+  static Command.OnReturn read(JsonRequest form, ReturnLocator at, Framework framework) {
+    return form.oneOf("do", PARSERS, ReturnCommandParser::placeholder)
+        .apply(form, new ReturnTarget(at, framework));
+  }
+
+  private static Command.OnReturn placeholder(JsonRequest form, ReturnTarget returnTarget) {
+    form.ignoreUnknownFields();
+    return withdraw(returnTarget);
+  }
+
+  private static Command.OnReturn withdraw(ReturnTarget returnTarget) {
+    return new Command.TakeBackReturn(
+        returnTarget.at().review(), returnTarget.at().step(), returnTarget.at().agency());
+  }
+
+  private static Command.OnReturn save(JsonRequest form, ReturnTarget returnTarget) {
+    return new Command.SaveReturn(
+        returnTarget.at().review(),
+        returnTarget.at().step(),
+        returnTarget.at().agency(),
+        FrameworkAnswerParsers.asks(returnTarget.framework()).parseAll(form, "answers"),
+        revisionsSeen(form));
+  }
+
+  private static Command.OnReturn send(JsonRequest form, ReturnTarget returnTarget) {
+    return new Command.SendReturn(
+        returnTarget.at().review(),
+        returnTarget.at().step(),
+        returnTarget.at().agency(),
+        form.optionalText("answer"),
+        FrameworkAnswerParsers.asks(returnTarget.framework()).parseAll(form, "answers"),
+        revisionsSeen(form));
+  }
+
+  private static Command.OnReturn requestApproval(JsonRequest form, ReturnTarget returnTarget) {
+    return new Command.AskForWord(
+        returnTarget.at().review(),
+        returnTarget.at().step(),
+        returnTarget.at().agency(),
+        form.person("manager"),
+        form.optionalText("answer"),
+        revisionsSeen(form));
+  }
+
+  private static Command.OnReturn handBack(JsonRequest form, ReturnTarget returnTarget) {
+    return new Command.HandBackReturn(
+        returnTarget.at().review(),
+        returnTarget.at().step(),
+        returnTarget.at().agency(),
+        form.narrative("reason"));
+  }
+
+  private static Map<String, Integer> revisionsSeen(JsonRequest form) {
+    Map<String, Integer> seen = new HashMap<>();
+    for (Map.Entry<String, JsonNode> revision : form.map("seen").entrySet()) {
+      if (revision.getValue().canConvertToInt()) {
+        seen.put(revision.getKey(), revision.getValue().intValue());
+      } else {
+        form.addError(
+            "seen", "must hold whole numbers.", "Send what you read, such as {\"id\": 1}.");
+      }
+    }
+    return seen;
+  }
+}

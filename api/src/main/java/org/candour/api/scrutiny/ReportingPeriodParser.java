@@ -1,0 +1,25 @@
+package org.candour.api.scrutiny;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import org.candour.api.edge.QueryParams;
+import org.candour.api.json.InvalidRequestException;
+import org.candour.casework.command.InclusiveDateRange;
+import org.candour.time.LondonTime;
+import org.jspecify.annotations.Nullable;
+
+/** Parses a reporting period from the {@code from} and {@code to} query parameters. */
+public final class ReportingPeriodParser {
+  private ReportingPeriodParser() {}
+
+  /** Defaults to the last twelve months. */
+  public static InclusiveDateRange of(@Nullable String from, @Nullable String to, Instant now) {
+    LocalDate last = QueryParams.day("to", to).orElseGet(() -> LondonTime.dayOf(now));
+    LocalDate first =
+        QueryParams.day("from", from).orElseGet(() -> InclusiveDateRange.yearTo(last).from());
+    if (last.isBefore(first)) {
+      throw InvalidRequestException.of("to", "“to” comes before “from”.");
+    }
+    return new InclusiveDateRange(first, last);
+  }
+}

@@ -1,0 +1,30 @@
+package org.candour.api.view;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.api.json.JsonRequest;
+import org.candour.casework.command.Command;
+
+/**
+ * Parses a request to erase personal data from any journal. Erasure is irreversible, so the request
+ * must confirm it explicitly.
+ */
+public final class ErasureCommandParser {
+  private ErasureCommandParser() {}
+
+  /** Parses the command. Validation errors are collected in the form. */
+  public static Command.Erase read(JsonRequest form) {
+    List<Command.Erase.Answer> values =
+        form.objects(
+            "values",
+            jsonRequest ->
+                new Command.Erase.Answer(
+                    jsonRequest.sequenceNumber("place"), jsonRequest.text("field")));
+    if (values.isEmpty()) {
+      form.addError("values", "is missing or empty.", "Name at least one answer to erase.");
+    }
+    String reason = form.narrative("reason");
+    form.oneOf("confirm", Map.of("cannot be undone", true), true);
+    return new Command.Erase(values, reason);
+  }
+}

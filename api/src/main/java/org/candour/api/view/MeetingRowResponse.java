@@ -1,0 +1,13 @@
+package org.candour.api.view;
+
+import org.candour.casework.request.ListRows;
+import org.candour.time.EventTime;
+
+/** A meeting in a list. */
+public record MeetingRowResponse(
+    String body, String bodyName, String meeting, EventTime startsAt, int items) {
+  public static MeetingRowResponse of(ListRows.MeetingRow row) {
+    return new MeetingRowResponse(
+        row.body(), row.bodyName(), row.meeting(), row.startsAt(), row.items());
+  }
+}

@@ -1,0 +1,61 @@
+package org.candour.api.cases;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import org.candour.api.json.InvalidRequestException;
+import org.candour.api.json.JsonRequest;
+import org.candour.casework.command.Command;
+import org.candour.config.BundledFrameworks;
+import org.candour.framework.Framework;
+import org.candour.time.AtInstant;
+import org.candour.time.OnDate;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The form of a planned day")
+class CaseCommandParserTest {
+  private final Framework any = BundledFrameworks.all().values().iterator().next();
+
+  private static JsonRequest form(String json) throws IOException {
+    return JsonRequest.of((ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"')));
+  }
+
+  @Test
+  void takes_a_day_or_a_time() throws IOException {
+    JsonRequest day = form("{'do': 'plan-day', 'review': 'r1', 'step': 'p', 'on': '2026-04-14'}");
+    assertEquals(
+        new Command.PlanDay("r1", "p", new OnDate(LocalDate.parse("2026-04-14"))),
+        CaseCommandParser.read(day, any));
+    JsonRequest time =
+        form("{'do': 'plan-day', 'review': 'r1', 'step': 'p', 'on': '2026-04-14T09:00:00Z'}");
+    assertEquals(
+        new Command.PlanDay("r1", "p", new AtInstant(Instant.parse("2026-04-14T09:00:00Z"))),
+        CaseCommandParser.read(time, any));
+  }
+
+  @Test
+  void reports_every_error_at_once() throws IOException {
+    JsonRequest form = form("{'do': 'plan-day', 'review': 'r1', 'day': '2026-04-14'}");
+    CaseCommandParser.read(form, any);
+    InvalidRequestException bad = assertThrows(InvalidRequestException.class, form::validate);
+    assertEquals(
+        List.of("step", "on", "day"),
+        bad.reasons().stream().map(r -> r.field().orElse("")).toList());
+  }
+
+  @Test
+  void needs_no_version_check_so_that_a_plan_never_conflicts() {
+    Command.PlanDay plan = new Command.PlanDay("r1", "p", new OnDate(LocalDate.of(2026, 4, 14)));
+    assertFalse(plan.requiresVersionCheck());
+    assertTrue(CaseCommandParser.names().contains("plan-day"));
+  }
+}

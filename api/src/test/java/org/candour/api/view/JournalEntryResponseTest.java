@@ -1,0 +1,58 @@
+package org.candour.api.view;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.body.Actor;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.EntryMetadata;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.SampleDrawn;
+import org.candour.journal.JournalSubject;
+import org.candour.journal.Verdict;
+import org.candour.tenancy.PersonId;
+import org.candour.time.AtInstant;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The entry of a sample")
+class JournalEntryResponseTest {
+  private static final Instant NOW = Instant.parse("2026-01-14T09:15:00Z");
+  private static final LocalDate DAY = LocalDate.of(2026, 1, 14);
+  private static final SampleDrawn WHOLE =
+      new SampleDrawn("s", 7, Optional.empty(), DAY, DAY, 3, "00ff", List.of("T-1", "T-2"));
+
+  private static Map<String, Object> parts(SampleDrawn sampleDrawn) {
+    EntryMetadata stamp =
+        new EntryMetadata(
+            new AtInstant(NOW),
+            NOW,
+            new Actor(new PersonId("sue"), "Scrutineer"),
+            EntryBasis.ACT,
+            1,
+            1);
+    JournalEntry entry =
+        new JournalEntry(JournalSubject.ofPartnership("p"), 1, stamp, sampleDrawn, Verdict.plain());
+    return JournalEntryResponse.of(entry, Map.of(), Optional.empty(), Optional.empty()).what();
+  }
+
+  @Test
+  void has_all_its_parts_where_they_are_shown() {
+    assertEquals(
+        Set.of("seed", "size", "concept", "from", "to", "population", "populationHash", "drawn"),
+        parts(WHOLE).keySet());
+    assertEquals(3, parts(WHOLE).get("population"));
+  }
+
+  @Test
+  void omits_withheld_numbers() {
+    Map<String, Object> parts = parts(WHOLE.withholding(List.of("T-2")));
+    assertEquals(Set.of("seed", "concept", "from", "to", "drawn"), parts.keySet());
+    assertEquals(List.of("T-2"), parts.get("drawn"));
+  }
+}

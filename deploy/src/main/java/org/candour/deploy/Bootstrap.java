@@ -1,0 +1,78 @@
+package org.candour.deploy;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.DiskSpace;
+import org.candour.deploy.settings.FileSettings;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.MailSettings;
+import org.candour.deploy.settings.OutboxRetentionSettings;
+import org.candour.deploy.settings.StartupException;
+import org.candour.deploy.settings.TreeHeadSettings;
+import org.candour.deploy.settings.WebhookSettings;
+
+/**
+ * Prepares everything needed before the application server starts: the data directory, the migrated
+ * database and the application's properties. Also used by tests that run their own server.
+ */
+public final class Bootstrap implements AutoCloseable {
+  private final DataDirectory home;
+  private final MigratedDatabase storage;
+  private final Map<String, String> forTheApplication;
+
+  private Bootstrap(
+      DataDirectory home,
+      MigratedDatabase storage,
+      Map<String, String> ahead,
+      TreeHeadSettings heads,
+      FileSettings files) {
+    this.home = home;
+    this.storage = storage;
+    Map<String, String> all = new HashMap<>(ahead);
+    all.putAll(heads.applicationProperties());
+    all.putAll(files.applicationProperties());
+    all.putAll(storage.applicationProperties());
+    all.put("candour.home", home.folder().toString());
+    this.forTheApplication = Map.copyOf(all);
+  }
+
+  /** Runs the preparation, releasing what it has acquired if a later step fails. */
+  public static Bootstrap prepare(LauncherSettings settings, Installation installation)
+      throws StartupException {
+    Map<String, String> ahead = new HashMap<>(DemoMode.applicationProperties(settings));
+    ahead.putAll(MailSettings.applicationProperties(settings));
+    ahead.putAll(WebhookSettings.applicationProperties(settings));
+    ahead.putAll(OutboxRetentionSettings.applicationProperties(settings));
+    Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
+    new DiskSpace(folder).requireFreeSpace();
+    DataDirectory home = DataDirectory.acquire(folder);
+    try {
+      TreeHeadSettings heads = TreeHeadSettings.fromSettings(settings, home);
+      FileSettings files = FileSettings.fromSettings(settings, home);
+      MigratedDatabase storage = MigratedDatabase.open(settings, installation, home);
+      return new Bootstrap(home, storage, ahead, heads, files);
+    } catch (StartupException | RuntimeException e) {
+      home.close();
+      throw e;
+    }
+  }
+
+  /** Returns the system properties that the application reads through MicroProfile Config. */
+  public Map<String, String> applicationProperties() {
+    return forTheApplication;
+  }
+
+  /** Returns the locked data directory. */
+  public DataDirectory home() {
+    return home;
+  }
+
+  /** Stops the embedded database, if any, and unlocks the data directory. */
+  @Override
+  public void close() {
+    storage.close();
+    home.close();
+  }
+}

@@ -1,0 +1,119 @@
+package org.candour.deploy;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Background job that backs up the embedded database daily, by running the ordinary {@code backup}
+ * command, and retains the latest few. The first run is delayed so that it does not slow startup.
+ */
+final class DailyBackupJob implements AutoCloseable {
+  static final String KEPT = "candour.backups.kept";
+
+  private static final int DEFAULT = 7;
+  private static final long MINUTES = 30;
+  private static final String DAY = "\\d{4}-\\d{2}-\\d{2}";
+
+  private final LauncherSettings settings;
+  private final Installation installation;
+  private final Path home;
+  private final int kept;
+  private final ScheduledExecutorService scheduler =
+      Executors.newSingleThreadScheduledExecutor(
+          work -> {
+            Thread thread = new Thread(work, "daily-backup");
+            thread.setDaemon(true);
+            return thread;
+          });
+  private volatile @Nullable Process running;
+
+  DailyBackupJob(LauncherSettings settings, Installation installation, Path home)
+      throws StartupException {
+    this.settings = settings;
+    this.installation = installation;
+    this.home = home;
+    this.kept = kept(settings);
+  }
+
+  /**
+   * Returns how many backups to retain. 0 disables them, and always applies to an external
+   * database.
+   */
+  static int kept(LauncherSettings settings) throws StartupException {
+    int set = settings.number(KEPT, DEFAULT, 0, 999);
+    return settings.find("candour.db.url").isPresent() ? 0 : set;
+  }
+
+  /** Starts the schedule. */
+  DailyBackupJob start() {
+    if (kept > 0) {
+      var unused =
+          scheduler.scheduleWithFixedDelay(this::runIfDue, MINUTES, MINUTES, TimeUnit.MINUTES);
+    }
+    return this;
+  }
+
+  /** Catches exceptions, because a scheduled task that throws is never run again. */
+  private void runIfDue() {
+    try {
+      backUpFor(LocalDate.now(ZoneId.systemDefault()));
+    } catch (IOException | RuntimeException e) {
+      System.err.println("Today's backup was not made; it is tried again in half an hour: " + e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Makes the day's backup unless a complete one exists. An incomplete one is replaced. */
+  void backUpFor(LocalDate day) throws IOException, InterruptedException {
+    Path folder = home.resolve("backups").resolve(day.toString());
+    if (BackupRetention.isComplete(folder)) {
+      return;
+    }
+    BackupRetention.remove(folder);
+    Files.createDirectories(folder.resolveSibling("."));
+    Process process = new ProcessBuilder(command(folder)).inheritIO().start();
+    running = process;
+    if (process.waitFor() == 0) {
+      new BackupRetention(home.resolve("backups"), DAY).retainNewest(kept);
+    } else {
+      System.err.println("Today's backup is not as it should be. Earlier ones are kept.");
+    }
+  }
+
+  private List<String> command(Path folder) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("-XX:+UseSerialGC");
+    command.add("-Xmx512m");
+    command.add("-Dcandour.home=" + home);
+    for (String name : List.of("candour.heads.folder", "candour.heads.key", "candour.files.key")) {
+      settings.find(name).ifPresent(value -> command.add("-D" + name + "=" + value));
+    }
+    command.add("-jar");
+    command.add(installation.folder() + File.separator + "candour.jar");
+    command.addAll(List.of(BackupCommand.BACKUP, folder.toString(), BackupCommand.NO_KEYS));
+    return command;
+  }
+
+  @Override
+  public void close() {
+    scheduler.shutdownNow();
+    Process process = running;
+    if (process != null) {
+      process.destroy();
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package org.candour.deploy;
+
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
+
+/**
+ * Decides whether the service runs in demo mode, in which any visitor can sign in as a demo user
+ * and the service issues its own tokens with a key pair generated at startup. Demo mode is refused
+ * if a real database or token issuer is configured.
+ *
+ * <p>The application reads {@code candour.demonstration} and, to issue tokens, {@code
+ * candour.demonstration.signing-key} (an RSA key in Base64-encoded PKCS #8). Verification uses the
+ * standard MicroProfile JWT settings.
+ */
+final class DemoMode {
+  static final String ISSUER = "candour-demonstration";
+  private static final String NAME = "candour.demonstration";
+  private static final String OPERATORS = "candour.service.operators";
+  private static final String CLIENT = "candour.sign-in.client";
+  private static final String SECRET = "candour.sign-in.secret";
+  private static final List<String> PRODUCTION_SETTINGS =
+      List.of(
+          "candour.db.url",
+          "mp.jwt.verify.issuer",
+          "mp.jwt.verify.publickey",
+          "mp.jwt.verify.publickey.location");
+
+  private DemoMode() {}
+
+  /** Returns the application properties: the demo flag and, in demo mode, the generated keys. */
+  static Map<String, String> applicationProperties(LauncherSettings settings)
+      throws StartupException {
+    Optional<String> real =
+        PRODUCTION_SETTINGS.stream().filter(name -> settings.find(name).isPresent()).findFirst();
+    boolean wanted = settings.flag(NAME, real.isEmpty());
+    if (wanted && real.isPresent()) {
+      throw new StartupException(
+          "A demonstration lets anyone sign in as anyone, so it does not start while "
+              + real.get()
+              + " is set. Remove "
+              + NAME
+              + ", or start it without that.");
+    }
+    return wanted ? demoProperties(settings) : productionProperties(settings);
+  }
+
+  private static Map<String, String> productionProperties(LauncherSettings settings)
+      throws StartupException {
+    boolean key =
+        settings
+            .find("mp.jwt.verify.publickey.location")
+            .or(() -> settings.find("mp.jwt.verify.publickey"))
+            .isPresent();
+    if (!key || settings.find("mp.jwt.verify.issuer").isEmpty()) {
+      throw new StartupException(
+          "This is not a demonstration, so people sign in with the accounts of their organisations."
+              + " Set mp.jwt.verify.issuer and mp.jwt.verify.publickey.location.");
+    }
+    requireCompleteOidcSettings(settings);
+    return Map.of(NAME, "false");
+  }
+
+  /** Requires the client ID, client secret and public URL once either OIDC credential is set. */
+  private static void requireCompleteOidcSettings(LauncherSettings settings)
+      throws StartupException {
+    if (settings.find(CLIENT).isPresent()) {
+      settings.require(SECRET, CLIENT);
+      settings.require("candour.address.public", CLIENT);
+    } else if (settings.find(SECRET).isPresent()) {
+      settings.require(CLIENT, SECRET);
+    }
+  }
+
+  private static Map<String, String> demoProperties(LauncherSettings settings)
+      throws StartupException {
+    try {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+      generator.initialize(2048);
+      KeyPair pair = generator.generateKeyPair();
+      Base64.Encoder base64 = Base64.getEncoder();
+      return Map.of(
+          NAME,
+          "true",
+          NAME + ".signing-key",
+          base64.encodeToString(pair.getPrivate().getEncoded()),
+          "mp.jwt.verify.publickey",
+          base64.encodeToString(pair.getPublic().getEncoded()),
+          "mp.jwt.verify.issuer",
+          ISSUER,
+          OPERATORS,
+          settings.find(OPERATORS).orElse("robin-ellis"));
+    } catch (NoSuchAlgorithmException e) {
+      throw new StartupException(
+          "This Java has no RSA, which the demonstration's sign-in needs.", e);
+    }
+  }
+}

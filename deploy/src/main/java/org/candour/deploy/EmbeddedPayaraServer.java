@@ -1,0 +1,173 @@
+package org.candour.deploy;
+
+import fish.payara.micro.BootstrapException;
+import fish.payara.micro.ClusterCommandResult;
+import fish.payara.micro.PayaraInstance;
+import fish.payara.micro.PayaraMicroRuntime;
+import fish.payara.micro.boot.PayaraMicroLauncher;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.StartupException;
+
+/** The Payara Micro application server, running the application in this process. */
+final class EmbeddedPayaraServer implements AutoCloseable {
+  private static final String NETWORK = "configs.config.server-config.network-config.";
+  private static final String LISTENER =
+      NETWORK + "network-listeners.network-listener.http-listener.";
+
+  private final PayaraMicroRuntime runtime;
+
+  private EmbeddedPayaraServer(PayaraMicroRuntime runtime) {
+    this.runtime = runtime;
+  }
+
+  // The Payara launcher declares Exception; anything it throws means that startup failed.
+  static EmbeddedPayaraServer start(
+      Installation installation, DataDirectory home, ListenAddress listening, LogFormat format)
+      throws StartupException {
+    Path folder = home.folder("server");
+    // otherwise every request with a token scans all archives for a JSON provider
+    System.setProperty("jakarta.json.provider", "org.eclipse.parsson.JsonProviderImpl");
+    try {
+      // A file left by a killed server would make it deploy the previous application first.
+      Files.deleteIfExists(folder.resolve("runtime/config/domain.xml"));
+      String[] options = options(installation, folder, listening, format);
+      return new EmbeddedPayaraServer(PayaraMicroLauncher.create(options).getRuntime());
+    } catch (Exception e) {
+      throw new StartupException(
+          "The server did not start. See " + folder.resolve("server.0.log") + ".", e);
+    }
+  }
+
+  /**
+   * Enables the HTTP listener. Called only once the application is up, because earlier requests
+   * would get 404 or 500, which a proxy passes on to users instead of trying another node.
+   */
+  void listen() throws StartupException {
+    try {
+      removePayaraShutdownHook();
+      setListenerEnabled(true);
+    } catch (ReflectiveOperationException | IOException e) {
+      throw new StartupException("The server does not listen: " + e.getMessage(), e);
+    }
+  }
+
+  private void setListenerEnabled(boolean enabled)
+      throws ReflectiveOperationException, IOException {
+    // Payara exposes admin commands only to its own cluster and internal components
+    Object itself =
+        Class.forName(
+                "org.glassfish.internal.api.Globals", true, runtime.getClass().getClassLoader())
+            .getMethod("get", Class.class)
+            .invoke(null, PayaraInstance.class);
+    ClusterCommandResult result =
+        ((PayaraInstance) itself).executeLocalAsAdmin("set", LISTENER + "enabled=" + enabled);
+    if (result.getExitStatus() == ClusterCommandResult.ExitStatus.FAILURE) {
+      throw new IOException(result.getOutput());
+    }
+  }
+
+  /**
+   * Removes Payara's shutdown hook, which would undeploy the application while still listening and
+   * cannot be disabled by a setting.
+   */
+  private static void removePayaraShutdownHook() throws ReflectiveOperationException {
+    Field hooks = Class.forName("java.lang.ApplicationShutdownHooks").getDeclaredField("hooks");
+    hooks.setAccessible(true);
+    Map<?, ?> all = (Map<?, ?>) hooks.get(null); // null once the JVM is shutting down
+    for (Object hook : all == null ? new Object[0] : all.keySet().toArray()) {
+      if (hook instanceof Thread thread && thread.getName().equals("Payara Micro Shutdown Hook")) {
+        Runtime.getRuntime().removeShutdownHook(thread);
+      }
+    }
+  }
+
+  /**
+   * Disables the listener before shutting down, so that no request reaches a stopping application.
+   */
+  @Override
+  public void close() throws ReflectiveOperationException, IOException {
+    try {
+      setListenerEnabled(false);
+    } finally {
+      shutDown();
+    }
+  }
+
+  private void shutDown() {
+    try {
+      runtime.shutdown();
+    } catch (IllegalStateException stopped) {
+      // on a shutdown during startup, Payara's own hook runs first
+    } catch (BootstrapException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static String[] options(
+      Installation installation, Path folder, ListenAddress listening, LogFormat format)
+      throws IOException {
+    return List.of(
+            "--nohazelcast",
+            "--disablephonehome",
+            "--unpackdir",
+            folder.resolve("runtime").toString(), // unpack once instead of at every start
+            "--prebootcommandfile",
+            writePreBootCommands(folder, listening).toString(),
+            "--logproperties",
+            writeLoggingProperties(folder, format).toString(),
+            "--contextroot",
+            "/",
+            "--deploy",
+            installation.application().toString())
+        .toArray(String[]::new);
+  }
+
+  private static Path writeLoggingProperties(Path folder, LogFormat format) throws IOException {
+    Properties properties = new Properties();
+    try (InputStream shipped =
+        EmbeddedPayaraServer.class.getResourceAsStream("logging.properties")) {
+      properties.load(shipped);
+    }
+    Path log = folder.resolve("server.%g.log");
+    properties.setProperty("java.util.logging.FileHandler.pattern", log.toString());
+    properties.setProperty("java.util.logging.FileHandler.formatter", format.formatter());
+    Path file = folder.resolve("logging.properties");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      properties.store(out, null);
+    }
+    return file;
+  }
+
+  /**
+   * Writes Payara's pre-boot commands: configure the listener but leave it disabled, suppress its
+   * own response headers, and turn off its unauthenticated metrics and OpenAPI endpoints.
+   */
+  private static Path writePreBootCommands(Path folder, ListenAddress listening)
+      throws IOException {
+    String network = "set " + NETWORK;
+    String http = network + "protocols.protocol.http-listener.http.";
+    return Files.write(
+        folder.resolve("before-boot.txt"),
+        List.of(
+            "set " + LISTENER + "address=" + listening.address(),
+            "set " + LISTENER + "port=" + listening.port(),
+            "set " + LISTENER + "enabled=false",
+            http + "xpowered-by=false",
+            http + "server-header=false",
+            http + "xframe-options=false",
+            // a large file on a slow connection can take an hour, with stalls
+            http + "request-timeout-seconds=3600",
+            network + "transports.transport.tcp.read-timeout-millis=120000",
+            "set configs.config.server-config.microprofile-metrics-configuration.enabled=false",
+            "set-openapi-configuration --enabled=false"));
+  }
+}

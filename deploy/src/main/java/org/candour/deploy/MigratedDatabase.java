@@ -1,0 +1,95 @@
+package org.candour.deploy;
+
+import java.util.Map;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.database.EmbeddedDatabase;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
+
+/**
+ * The service's database with its schema migrated: the external one named by {@code
+ * candour.db.url}, or otherwise an embedded one that starts and stops with the service.
+ */
+final class MigratedDatabase implements AutoCloseable {
+  private final DatabaseLogin owner;
+  private final DatabaseLogin runtime;
+  private final Runnable stop;
+
+  private MigratedDatabase(DatabaseLogin owner, DatabaseLogin runtime, Runnable stop) {
+    this.owner = owner;
+    this.runtime = runtime;
+    this.stop = stop;
+  }
+
+  static MigratedDatabase open(
+      LauncherSettings settings, Installation installation, DataDirectory home)
+      throws StartupException {
+    return settings.find("candour.db.url").isPresent()
+        ? external(settings, installation, home)
+        : embedded(settings, installation, home);
+  }
+
+  /** Returns the runtime user's connection settings as application properties. */
+  Map<String, String> applicationProperties() {
+    return Map.of(
+        "candour.jdbc.url", runtime.url(),
+        "candour.jdbc.user", runtime.user(),
+        "candour.jdbc.password", runtime.password());
+  }
+
+  /**
+   * Returns the schema owner's login, for operations on a whole partnership. The running service
+   * never uses it.
+   */
+  DatabaseLogin owner() {
+    return owner;
+  }
+
+  @Override
+  public void close() {
+    stop.run();
+  }
+
+  private static MigratedDatabase embedded(
+      LauncherSettings settings, Installation installation, DataDirectory home)
+      throws StartupException {
+    PreUpgradeBackup before = PreUpgradeBackup.fromSettings(settings, home.folder());
+    EmbeddedDatabase database = EmbeddedDatabase.start(installation.database(), home);
+    try {
+      return new MigratedDatabase(
+          database.owner(),
+          migrate(installation, database.owner(), database.runtime(), before),
+          database::close);
+    } catch (StartupException | RuntimeException e) {
+      database.close(); // otherwise it would outlive the failed startup
+      throw e;
+    }
+  }
+
+  private static MigratedDatabase external(
+      LauncherSettings settings, Installation installation, DataDirectory home)
+      throws StartupException {
+    PreUpgradeBackup before = PreUpgradeBackup.fromSettings(settings, home.folder());
+    DatabaseLogin runtime = login(settings, "candour.db.user", "candour.db.password");
+    DatabaseLogin owner = login(settings, "candour.db.owner.user", "candour.db.owner.password");
+    return new MigratedDatabase(owner, migrate(installation, owner, runtime, before), () -> {});
+  }
+
+  private static DatabaseLogin migrate(
+      Installation installation,
+      DatabaseLogin owner,
+      DatabaseLogin runtime,
+      PreUpgradeBackup before)
+      throws StartupException {
+    String url = SchemaMigrationLauncher.migrate(installation.libraries(), owner, runtime, before);
+    return new DatabaseLogin(url, runtime.user(), runtime.password());
+  }
+
+  private static DatabaseLogin login(LauncherSettings settings, String user, String password)
+      throws StartupException {
+    String url = "candour.db.url";
+    return new DatabaseLogin(
+        settings.require(url, url), settings.require(user, url), settings.require(password, url));
+  }
+}

@@ -1,0 +1,109 @@
+package org.candour.deploy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.FileSettings;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
+import org.candour.deploy.settings.TreeHeadSettings;
+
+/**
+ * The partnership transfer commands. {@code java -jar candour.jar export PARTNERSHIP FILE} writes
+ * all of a partnership's data to a file, and {@code import FILE} loads it into another
+ * installation. The exit code is 0 on success and 2 on failure.
+ *
+ * <p>They are available only on the command line, to those who already have database access, so
+ * that a signed-in operator has no route to case data.
+ */
+final class PartnershipTransferCommand {
+  static final String EXPORT = "export";
+  static final String IMPORT = "import";
+
+  private static final Map<String, String> WORK =
+      Map.of(
+          EXPORT, "org.candour.persistence.whole.PartnershipExport",
+          IMPORT, "org.candour.persistence.whole.PartnershipImport");
+  private static final int EXIT_FAILURE = 2;
+
+  private final LauncherSettings settings;
+  private final Installation installation;
+
+  private PartnershipTransferCommand(LauncherSettings settings, Installation installation) {
+    this.settings = settings;
+    this.installation = installation;
+  }
+
+  /** Returns whether the first argument is {@code export} or {@code import}. */
+  static boolean isRequested(String... arguments) {
+    return arguments.length > 0 && WORK.containsKey(arguments[0]);
+  }
+
+  static int run(List<String> arguments, LauncherSettings settings) {
+    boolean exports = arguments.get(0).equals(EXPORT);
+    if (arguments.size() != (exports ? 3 : 2)) {
+      System.err.println(
+          "Write it as: java -jar candour.jar "
+              + (exports ? "export PARTNERSHIP FILE" : "import FILE"));
+      return EXIT_FAILURE;
+    }
+    try {
+      return new PartnershipTransferCommand(settings, Installation.ofThisJar())
+          .run(arguments, exports);
+    } catch (StartupException e) {
+      System.err.println("Nothing was done. " + e.getMessage());
+    } catch (ReflectiveOperationException | IOException e) {
+      System.err.println("Nothing was done, for a reason that is not known: " + e);
+    }
+    return EXIT_FAILURE;
+  }
+
+  private int run(List<String> arguments, boolean exports)
+      throws StartupException, ReflectiveOperationException, IOException {
+    Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
+    if (exports && settings.find("candour.db.url").isPresent()) {
+      // no migration: the service may be running, possibly on another release
+      String url = "candour.db.url";
+      return call(
+          arguments,
+          new DatabaseLogin(
+              settings.require(url, url),
+              settings.require("candour.db.owner.user", url),
+              settings.require("candour.db.owner.password", url)),
+          folder);
+    }
+    if (exports && !Files.isDirectory(folder)) {
+      throw new StartupException(
+          "There is no home at " + folder + ". Set candour.home, or candour.db.url.");
+    }
+    try (DataDirectory home = DataDirectory.acquire(folder);
+        MigratedDatabase storage = MigratedDatabase.open(settings, installation, home)) {
+      FileSettings.fromSettings(
+          settings, home); // imported files are encrypted with this installation's key
+      return call(arguments, storage.owner(), home.folder());
+    }
+  }
+
+  private int call(List<String> arguments, DatabaseLogin owner, Path home)
+      throws ReflectiveOperationException, IOException {
+    String work = arguments.get(0);
+    List<String> all =
+        new ArrayList<>(List.of(owner.url(), owner.user(), owner.password(), arguments.get(1)));
+    all.add(
+        work.equals(EXPORT)
+            ? arguments.get(2)
+            : TreeHeadSettings.folder(settings, home).toString());
+    all.add(FileSettings.keyPath(settings, home).toString());
+    if (work.equals(EXPORT)) {
+      all.add(TreeHeadSettings.keyPath(settings, home).toString());
+    }
+    return Integer.parseInt(
+        SchemaMigrationLauncher.runDatabaseTool(
+            installation.libraries(), String.valueOf(WORK.get(work)), all.toArray(String[]::new)));
+  }
+}

@@ -1,0 +1,86 @@
+package org.candour.deploy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.settings.DiskSpace;
+import org.candour.deploy.settings.FileSettings;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
+import org.candour.deploy.settings.TreeHeadSettings;
+
+/**
+ * Backs up an earlier release's data before the schema is migrated, because that is the only way to
+ * roll back. If the backup fails or fills the disk, nothing is changed.
+ *
+ * @param home the data directory that holds the backups
+ * @param kept how many backups to retain; 0 disables them
+ */
+record PreUpgradeBackup(LauncherSettings settings, Path home, int kept) {
+  static final String KEPT = "candour.backups.before-upgrade";
+
+  private static final int DEFAULT = 3;
+  private static final String NAME = "before-upgrade-";
+  private static final DateTimeFormatter MOMENT =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss", Locale.ROOT);
+
+  /** Reads the settings. Off by default for an external database, which its operator backs up. */
+  static PreUpgradeBackup fromSettings(LauncherSettings settings, Path home)
+      throws StartupException {
+    boolean externalDatabase = settings.find("candour.db.url").isPresent();
+    return new PreUpgradeBackup(
+        settings, home, settings.number(KEPT, externalDatabase ? 0 : DEFAULT, 0, 99));
+  }
+
+  /** Runs the backup using the application's libraries. */
+  @FunctionalInterface
+  interface BackupRunner {
+    /**
+     * Returns the exit code: 0 on success, 1 if backed up but the audit trail is not intact, 2 on
+     * failure.
+     */
+    String backUp(String... arguments) throws ReflectiveOperationException;
+  }
+
+  /**
+   * Makes the backup and prunes older ones.
+   *
+   * @param schema the current schema version
+   */
+  void save(String schema, DatabaseLogin owner, BackupRunner work)
+      throws StartupException, ReflectiveOperationException, IOException {
+    System.out.println("An earlier release left this database, at version " + schema + ".");
+    if (kept == 0) {
+      System.out.println(
+          "It is brought up to date now, and not saved before. The way back is your own backup.");
+      return;
+    }
+    Path all = home.resolve("backups");
+    Path copy = all.resolve(NAME + LocalDateTime.now(ZoneId.systemDefault()).format(MOMENT));
+    String exitCode =
+        work.backUp(
+            owner.url(),
+            owner.user(),
+            owner.password(),
+            copy.toString(),
+            TreeHeadSettings.folder(settings, home).toString(),
+            BackupCommand.NO_KEYS,
+            TreeHeadSettings.keyPath(settings, home).toString(),
+            FileSettings.keyPath(settings, home).toString());
+    if (exitCode.equals("2") || new DiskSpace(home).isFull()) {
+      BackupRetention.remove(copy);
+      throw new StartupException(
+          "Before an upgrade the data is saved, and that could not be done, so nothing was changed."
+              + " Make room for it in "
+              + all
+              + ". Or back it up yourself with the release that you had, and set "
+              + KEPT
+              + " to 0.");
+    }
+    new BackupRetention(all, NAME + ".*").retainNewest(kept);
+  }
+}

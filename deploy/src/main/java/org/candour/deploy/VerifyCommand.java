@@ -1,0 +1,113 @@
+package org.candour.deploy;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.StartupException;
+import org.candour.deploy.settings.TreeHeadSettings;
+
+/**
+ * The {@code java -jar candour.jar verify} command. Checks the integrity of the audit trail of all
+ * partnerships, of those named, or of an exported file. The exit code is 0 if it is intact, 1 if
+ * not, and 2 if it could not be checked.
+ *
+ * <p>An external database is read as the runtime user, even while the service runs. The embedded
+ * database is started for the check, so the service must not be running on the same data directory.
+ */
+final class VerifyCommand {
+  static final String COMMAND = "verify";
+  private static final String FILES = "org.candour.proof.Verify";
+  private static final String RECORD = "org.candour.persistence.AuditTrailCheckCommand";
+  private static final int EXIT_NOT_CHECKED = 2;
+
+  private final LauncherSettings settings;
+  private final Installation installation;
+
+  private VerifyCommand(LauncherSettings settings, Installation installation) {
+    this.settings = settings;
+    this.installation = installation;
+  }
+
+  /** Runs the check, printing progress, and returns the exit code. */
+  static int run(List<String> arguments, LauncherSettings settings) {
+    try {
+      VerifyCommand check = new VerifyCommand(settings, Installation.ofThisJar());
+      return arguments.stream().anyMatch(VerifyCommand::isFile)
+          ? check.verifyFiles(arguments)
+          : check.verifyPartnerships(arguments);
+    } catch (StartupException e) {
+      System.err.println("The record was not checked. " + e.getMessage());
+    } catch (ReflectiveOperationException | IOException e) {
+      System.err.println("The record was not checked, for a reason that is not known: " + e);
+    }
+    return EXIT_NOT_CHECKED;
+  }
+
+  private static boolean isFile(String argument) {
+    // none of these can occur in a partnership ID
+    return argument.startsWith("--") || argument.contains(".") || argument.contains("/");
+  }
+
+  private int verifyFiles(List<String> arguments) throws ReflectiveOperationException, IOException {
+    try (URLClassLoader loader = loader()) {
+      return (int)
+          loader
+              .loadClass(FILES)
+              .getMethod("run", List.class, PrintStream.class)
+              .invoke(null, List.copyOf(arguments), System.out);
+    }
+  }
+
+  private URLClassLoader loader() throws IOException {
+    return new URLClassLoader(
+        SchemaMigrationLauncher.jars(installation.libraries()),
+        ClassLoader.getPlatformClassLoader());
+  }
+
+  private int verifyPartnerships(List<String> wanted)
+      throws StartupException, ReflectiveOperationException, IOException {
+    Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
+    if (settings.find("candour.db.url").isPresent()) {
+      String url = "candour.db.url";
+      return read(
+          wanted,
+          TreeHeadSettings.folder(settings, folder),
+          List.of(
+              settings.require(url, url),
+              settings.require("candour.db.user", url),
+              settings.require("candour.db.password", url)));
+    }
+    if (!Files.isDirectory(folder)) {
+      throw new StartupException(
+          "There is no home at " + folder + ". Set candour.home, or candour.db.url.");
+    }
+    try (DataDirectory home = DataDirectory.acquire(folder);
+        MigratedDatabase storage = MigratedDatabase.open(settings, installation, home)) {
+      Map<String, String> access = storage.applicationProperties();
+      return read(
+          wanted,
+          TreeHeadSettings.folder(settings, home.folder()),
+          List.of(
+              String.valueOf(access.get("candour.jdbc.url")),
+              String.valueOf(access.get("candour.jdbc.user")),
+              String.valueOf(access.get("candour.jdbc.password"))));
+    }
+  }
+
+  private int read(List<String> wanted, Path heads, List<String> access)
+      throws ReflectiveOperationException, IOException {
+    List<String> arguments = new ArrayList<>(access);
+    arguments.add(String.join(",", wanted));
+    arguments.add(heads.toString());
+    return Integer.parseInt(
+        SchemaMigrationLauncher.runDatabaseTool(
+            installation.libraries(), RECORD, arguments.toArray(String[]::new)));
+  }
+}

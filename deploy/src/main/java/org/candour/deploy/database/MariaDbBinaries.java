@@ -1,0 +1,55 @@
+package org.candour.deploy.database;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.deploy.settings.StartupException;
+
+/** The MariaDB binaries bundled beside the launcher, which are treated as read-only. */
+record MariaDbBinaries(Path folder) {
+
+  static MariaDbBinaries in(Path folder) throws StartupException {
+    Path wanted = folder.toAbsolutePath().normalize();
+    if (!Files.isExecutable(wanted.resolve("bin/mariadbd"))) {
+      throw new StartupException(
+          "There is no database server in "
+              + wanted
+              + ". It is made for Linux on 64-bit Intel or AMD; elsewhere set candour.db.url to a"
+              + " MySQL or MariaDB server.");
+    }
+    return new MariaDbBinaries(wanted);
+  }
+
+  List<String> server(String... options) {
+    return command("bin/mariadbd", options);
+  }
+
+  /**
+   * Builds a process with its own temporary directory beside the data. In a shared one, a starting
+   * server would delete another server's files.
+   */
+  static ProcessBuilder process(List<String> command, Path data) throws IOException {
+    Path tempDir = Files.createDirectories(data.resolveSibling("temporary"));
+    ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
+    process.environment().put("TMPDIR", tempDir.toString());
+    return process;
+  }
+
+  List<String> install(String... options) {
+    return command("scripts/mariadb-install-db", options);
+  }
+
+  private List<String> command(String program, String... options) {
+    List<String> command = new ArrayList<>();
+    command.add(folder.resolve(program).toString());
+    command.add("--no-defaults");
+    command.addAll(List.of(options));
+    command.add("--basedir=" + folder);
+    if (System.getProperty("user.name").equals("root")) {
+      command.add("--user=root"); // the server refuses to run as root without this option
+    }
+    return List.copyOf(command);
+  }
+}

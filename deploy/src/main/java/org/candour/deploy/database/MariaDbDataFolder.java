@@ -1,0 +1,70 @@
+package org.candour.deploy.database;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.deploy.settings.StartupException;
+
+/**
+ * The embedded database's data directory. It is initialised under a temporary name and then
+ * renamed, so that an incomplete one is never used.
+ */
+record MariaDbDataFolder(Path path) {
+
+  void prepare(MariaDbBinaries server) throws StartupException {
+    if (Files.isDirectory(path)) {
+      return;
+    }
+    Path staging = path.resolveSibling("data-being-made");
+    Path log = path.resolveSibling("install.log");
+    try {
+      delete(staging);
+      install(server, staging, log);
+      Files.move(staging, path);
+    } catch (IOException e) {
+      throw new StartupException("The database's data could not be made. See " + log + ".", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartupException("Stopped while the database's data was being made.", e);
+    }
+  }
+
+  private static void install(MariaDbBinaries server, Path staging, Path log)
+      throws IOException, InterruptedException {
+    List<String> command =
+        server.install(
+            "--datadir=" + staging,
+            "--force",
+            "--skip-name-resolve",
+            "--skip-test-db",
+            // root can connect only over the local socket, as the service's operating system user
+            "--auth-root-authentication-method=socket",
+            "--auth-root-socket-user=" + System.getProperty("user.name"));
+    int code =
+        MariaDbBinaries.process(command, staging).redirectOutput(log.toFile()).start().waitFor();
+    if (code != 0) {
+      throw new IOException("the installation ended with " + code);
+    }
+  }
+
+  private static void delete(Path folder) throws IOException {
+    if (!Files.exists(folder)) {
+      return;
+    }
+    try (Stream<Path> paths = Files.walk(folder)) {
+      paths.sorted(Comparator.reverseOrder()).forEach(MariaDbDataFolder::deleteOne);
+    }
+  }
+
+  private static void deleteOne(Path path) {
+    try {
+      Files.delete(path);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

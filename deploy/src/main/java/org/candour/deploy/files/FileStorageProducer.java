@@ -1,0 +1,80 @@
+package org.candour.deploy.files;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.candour.casework.files.ClamAvClient;
+import org.candour.casework.files.FileKeys;
+import org.candour.casework.files.FileStorageConfig;
+import org.candour.casework.store.files.ChunkStore;
+import org.candour.persistence.outside.S3ChunkStore;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * Produces the file storage configuration from the {@code candour.files.*} settings. The launcher
+ * has already validated them and generated a key if none was configured.
+ */
+@ApplicationScoped
+public class FileStorageProducer {
+  private static final long MEGABYTE = 1024L * 1024;
+
+  private final Config config;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected FileStorageProducer() {
+    this.config = null;
+  }
+
+  @Inject
+  public FileStorageProducer(Config config) {
+    this.config = config;
+  }
+
+  @Produces
+  @Singleton
+  FileStorageConfig vault() {
+    try {
+      FileKeys keys = FileKeys.read(Path.of(config.getValue("candour.files.key", String.class)));
+      return new FileStorageConfig(
+          keys,
+          setting("store").map(this::bucket),
+          setting("scanner").map(FileStorageProducer::scanner),
+          setting("largest")
+              .map(megabytes -> Long.parseLong(megabytes) * MEGABYTE)
+              .orElse(FileStorageConfig.DEFAULT_MAX_SIZE));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Optional<String> setting(String name) {
+    return config.getOptionalValue("candour.files." + name, String.class);
+  }
+
+  private ChunkStore bucket(String address) {
+    return new S3ChunkStore(
+        URI.create(address),
+        requiredSetting("store.region"),
+        requiredSetting("store.id"),
+        requiredSetting("store.secret"));
+  }
+
+  private String requiredSetting(String name) {
+    return config.getValue("candour.files." + name, String.class);
+  }
+
+  private static ClamAvClient scanner(String address) {
+    int colon = address.lastIndexOf(':');
+    return new ClamAvClient(
+        InetSocketAddress.createUnresolved(
+            address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))));
+  }
+}

@@ -1,0 +1,101 @@
+package org.candour.deploy.health;
+
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.candour.casework.store.Store;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Background job that samples the database's clock and queue sizes every 30 seconds, so that
+ * metrics scrapes and the clock check never wait for a query.
+ */
+@ApplicationScoped
+public class MetricsJob {
+  private static final Logger LOG = Logger.getLogger(MetricsJob.class.getName());
+  private static final long INITIAL_DELAY_SECONDS = 1;
+  private static final long SECONDS = 30;
+
+  /** The age at which a sample is considered stale. */
+  private static final Duration MAX_SAMPLE_AGE = Duration.ofMinutes(2);
+
+  private final Store store;
+  private final EnvironmentChecks surroundings;
+
+  @Resource @Nullable ManagedScheduledExecutorService executor;
+  private @Nullable ScheduledFuture<?> rounds;
+  private volatile Optional<DatabaseSample> last = Optional.empty();
+
+  /**
+   * A sample from the database.
+   *
+   * @param ahead how far its clock is ahead of this host's; negative if behind
+   */
+  record DatabaseSample(
+      Instant at, Duration ahead, Map<String, Long> waiting, Map<String, Long> failed) {}
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected MetricsJob() {
+    this.store = null;
+    this.surroundings = null;
+  }
+
+  @Inject
+  public MetricsJob(Store store, EnvironmentChecks surroundings) {
+    this.store = store;
+    this.surroundings = surroundings;
+  }
+
+  void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
+    rounds =
+        Optional.ofNullable(executor)
+            .orElseThrow()
+            .scheduleWithFixedDelay(
+                this::runOnce, INITIAL_DELAY_SECONDS, SECONDS, TimeUnit.SECONDS);
+  }
+
+  @PreDestroy
+  void stop() {
+    Optional.ofNullable(rounds).ifPresent(r -> r.cancel(false));
+  }
+
+  /** Returns the latest sample, or empty if it is stale because the database is unavailable. */
+  Optional<DatabaseSample> last() {
+    return last.filter(seen -> seen.at().plus(MAX_SAMPLE_AGE).isAfter(Instant.now()));
+  }
+
+  /** Catches exceptions, because a scheduled task that throws is never run again. */
+  private void runOnce() {
+    try {
+      last = Optional.of(store.inTransaction(MetricsJob::sample));
+    } catch (RuntimeException e) {
+      LOG.log(
+          Level.FINE,
+          "the database did not say what there is to do",
+          e); // other components log this at a higher level
+    }
+    surroundings.check(last().map(DatabaseSample::ahead));
+  }
+
+  private static DatabaseSample sample(Store.Tx tx) {
+    Instant before = Instant.now();
+    Instant instant = tx.leases().clock();
+    Instant now = Instant.now();
+    Instant asked = before.plus(Duration.between(before, now).dividedBy(2));
+    return new DatabaseSample(
+        now, Duration.between(asked, instant), tx.totals().waiting(), tx.totals().failed());
+  }
+}

@@ -1,0 +1,223 @@
+package org.candour.deploy.health;
+
+import com.zaxxer.hikari.HikariConfigMXBean;
+import com.zaxxer.hikari.HikariPoolMXBean;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.exporter.httpserver.HTTPServer;
+import io.prometheus.metrics.exporter.httpserver.HttpErrorHandlingPolicy;
+import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.Unit;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's Prometheus metrics, served on {@code candour.metrics.port}. No metric identifies a
+ * partnership or a person.
+ */
+@ApplicationScoped
+public class PrometheusNodeMetrics {
+  private static final double[] SECONDS = {0.01, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30};
+  private static final Logger ALL = Logger.getLogger("");
+
+  private final PrometheusRegistry registry = new PrometheusRegistry();
+  private final Histogram requests =
+      Histogram.builder()
+          .name("candour_request_duration_seconds")
+          .help("How long answers took, by what was asked for and the first digit of the status.")
+          .unit(Unit.SECONDS)
+          .labelNames("for", "status")
+          .classicOnly()
+          .classicUpperBounds(SECONDS)
+          .register(registry);
+  private final Counter logged =
+      Counter.builder()
+          .name("candour_log_records")
+          .help("Lines of the log that somebody should look at.")
+          .labelNames("level")
+          .register(registry);
+  private final Handler counting = new Counting();
+
+  private final Config config;
+  private final HikariPoolMXBean pool;
+  private final HikariConfigMXBean limits;
+  private final MetricsJob watch;
+  private final EnvironmentChecks surroundings;
+  private @Nullable HTTPServer server;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected PrometheusNodeMetrics() {
+    this.config = null;
+    this.pool = null;
+    this.limits = null;
+    this.watch = null;
+    this.surroundings = null;
+  }
+
+  @Inject
+  public PrometheusNodeMetrics(
+      Config config,
+      HikariPoolMXBean pool,
+      HikariConfigMXBean limits,
+      MetricsJob watch,
+      EnvironmentChecks surroundings) {
+    this.config = config;
+    this.pool = pool;
+    this.limits = limits;
+    this.watch = watch;
+    this.surroundings = surroundings;
+  }
+
+  void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
+    Optional<Integer> port = config.getOptionalValue("candour.metrics.port", Integer.class);
+    if (port.isEmpty()) {
+      return;
+    }
+    for (Level level : new Level[] {Level.WARNING, Level.SEVERE}) {
+      logged.initLabelValues(level.getName());
+    }
+    ALL.addHandler(counting);
+    JvmMetrics.builder().register(registry);
+    registerDatabaseGauges();
+    registerQueueGauges();
+    registerNodeGauges();
+    try {
+      server =
+          HTTPServer.builder()
+              .hostname(config.getValue("candour.metrics.address", String.class))
+              .port(port.get())
+              .registry(registry)
+              .errorHandlingPolicy(
+                  HttpErrorHandlingPolicy.builder()
+                      .errorReporter(HttpErrorHandlingPolicy.julReporter())
+                      .build())
+              .buildAndStart();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @PreDestroy
+  void stop() {
+    ALL.removeHandler(counting);
+    Optional.ofNullable(server).ifPresent(HTTPServer::close);
+  }
+
+  /** Records a completed request. */
+  void recordRequest(RequestMetricsFilter.Kind kind, int status, Duration taken) {
+    requests
+        .labelValues(kind.label(), status / 100 + "xx")
+        .observe(Unit.nanosToSeconds(taken.toNanos()));
+  }
+
+  private void registerDatabaseGauges() {
+    gauge(
+        "candour_database_connections",
+        "Connections to the database: at work, free, and how many there may be.",
+        "state",
+        callback -> {
+          callback.call(pool.getActiveConnections(), "active");
+          callback.call(pool.getIdleConnections(), "idle");
+          callback.call(limits.getMaximumPoolSize(), "most");
+        });
+    gauge(
+        "candour_database_waiting_threads",
+        "Who waits for a connection to the database.",
+        () -> Optional.of((double) pool.getThreadsAwaitingConnection()));
+    gauge(
+        "candour_database_clock_ahead_seconds",
+        "How far the clock of the database is before that of this computer.",
+        () -> watch.last().map(seen -> seen.ahead().toMillis() / 1000.0));
+  }
+
+  private void registerQueueGauges() {
+    gauge(
+        "candour_waiting",
+        "What waits for its turn behind the pages, in all partnerships together.",
+        "what",
+        callback -> watch.last().ifPresent(seen -> each(seen.waiting(), callback)));
+    gauge(
+        "candour_failed",
+        "What could not be sent or made, and waits for somebody, in all partnerships together.",
+        "what",
+        callback -> watch.last().ifPresent(seen -> each(seen.failed(), callback)));
+  }
+
+  private static void each(Map<String, Long> totals, GaugeWithCallback.Callback callback) {
+    totals.forEach((what, total) -> callback.call(total, what));
+  }
+
+  private void registerNodeGauges() {
+    gauge(
+        "candour_sound",
+        "Whether the disk, the clock and the keys are as they should be: 1, or 0.",
+        "what",
+        callback ->
+            surroundings.results().forEach((what, sound) -> callback.call(sound ? 1 : 0, what)));
+    gauge(
+        "candour_disk_free_bytes",
+        "How much room there is on the disk of the home.",
+        () -> Optional.of((double) surroundings.diskSpace().free()));
+  }
+
+  private void gauge(String name, String help, Supplier<Optional<Double>> value) {
+    GaugeWithCallback.builder()
+        .name(name)
+        .help(help)
+        .callback(callback -> value.get().ifPresent(callback::call))
+        .register(registry);
+  }
+
+  private void gauge(
+      String name, String help, String label, Consumer<GaugeWithCallback.Callback> values) {
+    GaugeWithCallback.builder()
+        .name(name)
+        .help(help)
+        .labelNames(label)
+        .callback(values)
+        .register(registry);
+  }
+
+  /** Counts log records at warning level or above. */
+  private final class Counting extends Handler {
+    Counting() {
+      setLevel(Level.WARNING);
+    }
+
+    @Override
+    public void publish(LogRecord logRecord) {
+      if (isLoggable(logRecord)) {
+        logged.labelValues(logRecord.getLevel().getName()).inc();
+      }
+    }
+
+    @Override
+    public void flush() {
+      // nothing is buffered
+    }
+
+    @Override
+    public void close() {
+      // no resources to release
+    }
+  }
+}

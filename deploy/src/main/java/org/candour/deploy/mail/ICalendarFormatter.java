@@ -1,0 +1,108 @@
+package org.candour.deploy.mail;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import org.candour.casework.mail.RenderedMail;
+import org.candour.casework.mail.RenderedMail.Invitation;
+import org.candour.time.EventTime;
+import org.candour.web.shared.Urls;
+
+/**
+ * Formats a meeting invitation as iCalendar (RFC 5545 and 5546). The recipient is the only attendee
+ * listed. Meetings have no recorded end time, so a timed one is given a duration of one hour.
+ */
+record ICalendarFormatter(SmtpServerConfig server, RenderedMail mail, Invitation meeting) {
+  /** The maximum line length in bytes. Longer lines are folded. */
+  private static final int LINE = 75;
+
+  private static final DateTimeFormatter TIMESTAMP =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("uuuuMMdd", Locale.ROOT);
+
+  static String method(Invitation meeting) {
+    return meeting.calledOff() ? "CANCEL" : "REQUEST";
+  }
+
+  String text() {
+    StringBuilder file = new StringBuilder();
+    List.of(
+            "BEGIN:VCALENDAR",
+            "VERSION:2.0",
+            "PRODID:-//Candour//Meetings//EN",
+            "METHOD:" + method(meeting),
+            "BEGIN:VEVENT",
+            "UID:" + meeting.uid() + "@" + server.service().getHost(),
+            "SEQUENCE:" + meeting.number(),
+            "DTSTAMP:" + TIMESTAMP.format(Instant.now()),
+            starts(meeting.startsAt()),
+            meeting.startsAt().dayOnly() ? "DURATION:P1D" : "DURATION:PT1H",
+            "SUMMARY:" + escape(meeting.what()),
+            "DESCRIPTION:"
+                + escape(
+                    (meeting.link().isEmpty() ? "" : "Join online: " + meeting.link() + " ")
+                        + "Held "
+                        + meeting.mode().words()
+                        + ". Agenda: "
+                        + page()
+                        + " Pack for reading: "
+                        + page()
+                        + "/packs"),
+            "LOCATION:" + escape(meeting.link()),
+            "URL:" + page(),
+            "STATUS:" + (meeting.calledOff() ? "CANCELLED" : "CONFIRMED"),
+            "ORGANIZER;CN=" + quote(mail.from()) + ":mailto:" + server.from(),
+            "ATTENDEE;ROLE=REQ-PARTICIPANT;PARTSTAT=NEEDS-ACTION;RSVP=FALSE;CN="
+                + quote(mail.name())
+                + ":mailto:"
+                + mail.address(),
+            "END:VEVENT",
+            "END:VCALENDAR")
+        .forEach(line -> fold(line, file));
+    return file.toString();
+  }
+
+  private static String starts(EventTime at) {
+    return at.dayOnly()
+        ? "DTSTART;VALUE=DATE:" + DAY.format(at.day())
+        : "DTSTART:" + TIMESTAMP.format(at.start());
+  }
+
+  private String page() {
+    return server
+        .service()
+        .resolve(
+            Urls.of("p", mail.partnership().value(), "meetings", meeting.body(), meeting.uid()))
+        .toString();
+  }
+
+  private static String escape(String text) {
+    return MimeMessageBuilder.stripControlCharacters(text)
+        .replace("\\", "\\\\")
+        .replace(";", "\\;")
+        .replace(",", "\\,");
+  }
+
+  /** Quotes a parameter value, which cannot itself contain quotation marks. */
+  private static String quote(String text) {
+    return '"' + MimeMessageBuilder.stripControlCharacters(text.replace('"', ' ')) + '"';
+  }
+
+  private static void fold(String line, StringBuilder to) {
+    int bytes = 0;
+    for (int codePoint : line.codePoints().toArray()) {
+      String character = Character.toString(codePoint);
+      int characterBytes = character.getBytes(StandardCharsets.UTF_8).length;
+      if (bytes + characterBytes > LINE) {
+        to.append("\r\n ");
+        bytes = 1;
+      }
+      to.append(character);
+      bytes += characterBytes;
+    }
+    to.append("\r\n");
+  }
+}

@@ -1,0 +1,70 @@
+package org.candour.deploy.mail;
+
+import jakarta.mail.MessagingException;
+import java.util.List;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import javax.net.ssl.SSLSocketFactory;
+import org.candour.casework.mail.MailFailure;
+import org.candour.casework.mail.MailOutbox;
+import org.candour.casework.mail.RenderedMail;
+import org.candour.tenancy.PartnershipId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of the email job. A connection is opened for the first email and reused; if it fails, the
+ * rest wait for the next run.
+ */
+final class MailDeliveryRun {
+  private static final Logger LOG = Logger.getLogger(MailDeliveryRun.class.getName());
+
+  private final MailOutbox outgoing;
+  private final SmtpServerConfig server;
+  private final Optional<SSLSocketFactory> trusting;
+  private @Nullable SmtpConnection relay;
+
+  MailDeliveryRun(
+      MailOutbox outgoing, SmtpServerConfig server, Optional<SSLSocketFactory> trusting) {
+    this.outgoing = outgoing;
+    this.server = server;
+    this.trusting = trusting;
+  }
+
+  /** Sends the queued emails of these partnerships, one at a time. */
+  void deliver(List<PartnershipId> partnerships) {
+    try {
+      boolean open = true;
+      for (PartnershipId partnership : partnerships) {
+        Optional<RenderedMail> mail = open ? outgoing.next(partnership) : Optional.empty();
+        while (mail.isPresent()) {
+          open = deliver(mail.get());
+          mail = open ? outgoing.next(partnership) : Optional.empty();
+        }
+      }
+    } finally {
+      Optional.ofNullable(relay).ifPresent(SmtpConnection::close);
+      relay = null;
+    }
+  }
+
+  /** Returns false if the connection is unusable and the run should stop. */
+  private boolean deliver(RenderedMail mail) {
+    try {
+      SmtpConnection over = relay == null ? SmtpConnection.connect(server, trusting) : relay;
+      relay = over;
+      Optional<MailFailure> why = over.send(mail);
+      if (why.isEmpty()) {
+        outgoing.markSent(mail);
+        return true;
+      }
+      outgoing.markFailed(mail, why.get());
+      return why.get() != MailFailure.AWAY && over.isOpen();
+    } catch (MessagingException e) {
+      // log only the class: the message may contain what was sent to the server
+      LOG.log(Level.WARNING, "The mail server cannot be reached: {0}", e.getClass().getName());
+      outgoing.markFailed(mail, MailFailure.AWAY);
+      return false;
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package org.candour.deploy.mail;
+
+import jakarta.mail.Session;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Properties;
+import javax.net.ssl.SSLSocketFactory;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * The SMTP server settings.
+ *
+ * @param encryption {@code starttls}, {@code tls} (implicit TLS) or {@code none}
+ * @param from the sender address, which also receives bounces
+ * @param service the public URL of this service
+ * @param patience the timeout for each connect, read and write
+ */
+public record SmtpServerConfig(
+    String host,
+    int port,
+    String encryption,
+    Optional<Login> login,
+    String from,
+    URI service,
+    Duration patience) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  /** SMTP credentials. */
+  public record Login(String user, String password) {
+    @Override
+    public String toString() {
+      return user;
+    }
+  }
+
+  /** Reads the settings, or returns empty if no mail server is configured. */
+  static Optional<SmtpServerConfig> of(Config config) {
+    return config
+        .getOptionalValue("candour.mail.host", String.class)
+        .map(
+            host ->
+                new SmtpServerConfig(
+                    host,
+                    config.getValue("candour.mail.port", Integer.class),
+                    config.getValue("candour.mail.encryption", String.class),
+                    config
+                        .getOptionalValue("candour.mail.user", String.class)
+                        .map(
+                            user ->
+                                new Login(
+                                    user, config.getValue("candour.mail.password", String.class))),
+                    config.getValue("candour.mail.from", String.class),
+                    URI.create(config.getValue("candour.address.public", String.class)),
+                    TIMEOUT));
+  }
+
+  /**
+   * Creates a Jakarta Mail session with timeouts, so that an unresponsive server cannot block the
+   * job for ever.
+   */
+  Session session(Optional<SSLSocketFactory> trusting) {
+    String timeoutMillis = Long.toString(patience.toMillis());
+    Properties properties = new Properties();
+    properties.setProperty("mail.transport.protocol", "smtp");
+    properties.setProperty("mail.smtp.host", host);
+    properties.setProperty("mail.smtp.port", Integer.toString(port));
+    properties.setProperty("mail.smtp.from", from);
+    properties.setProperty("mail.smtp.auth", Boolean.toString(login.isPresent()));
+    properties.setProperty("mail.smtp.connectiontimeout", timeoutMillis);
+    properties.setProperty("mail.smtp.timeout", timeoutMillis);
+    properties.setProperty("mail.smtp.writetimeout", timeoutMillis);
+    properties.setProperty("mail.smtp.ssl.enable", Boolean.toString(encryption.equals("tls")));
+    // STARTTLS must also be required, or a server without it would get plaintext
+    properties.setProperty(
+        "mail.smtp.starttls.enable", Boolean.toString(encryption.equals("starttls")));
+    properties.setProperty(
+        "mail.smtp.starttls.required", Boolean.toString(encryption.equals("starttls")));
+    properties.setProperty("mail.smtp.ssl.checkserveridentity", "true");
+    trusting.ifPresent(factory -> properties.put("mail.smtp.ssl.socketFactory", factory));
+    return Session.getInstance(properties);
+  }
+}

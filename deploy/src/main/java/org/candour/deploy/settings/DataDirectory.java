@@ -1,0 +1,116 @@
+package org.candour.deploy.settings;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The directory holding all state that must survive a restart. A file lock, released however the
+ * process ends, limits it to one running service. A location under the system temporary directory
+ * is rejected, because its contents could be deleted at any time.
+ */
+public final class DataDirectory implements AutoCloseable {
+  private final Path folder;
+  private final FileChannel channel;
+
+  private DataDirectory(Path folder, FileChannel channel) {
+    this.folder = folder;
+    this.channel = channel;
+  }
+
+  /**
+   * Creates the directory if necessary, restricts it to its owner and locks it for this process.
+   */
+  public static DataDirectory acquire(Path wanted) throws StartupException {
+    Path folder = wanted.toAbsolutePath().normalize();
+    refuseTemporary(folder);
+    try {
+      Files.createDirectories(folder);
+      Path real = folder.toRealPath();
+      refuseTemporary(real);
+      Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rwx------"));
+      return lock(real);
+    } catch (IOException e) {
+      throw new StartupException("The home " + folder + " cannot be used: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns whether a running service holds the directory's lock. */
+  public static boolean isRunning(Path folder) throws StartupException {
+    Path file = folder.resolve("lock");
+    if (!Files.exists(file)) {
+      return false;
+    }
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      return tryLock(channel).isEmpty();
+    } catch (IOException e) {
+      throw new StartupException("The home " + folder + " cannot be used: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the directory's real path, with symbolic links resolved. */
+  public Path folder() {
+    return folder;
+  }
+
+  /** Returns a subdirectory, creating it if necessary. */
+  public Path folder(String name) throws StartupException {
+    try {
+      return Files.createDirectories(folder.resolve(name));
+    } catch (IOException e) {
+      throw new StartupException(
+          "The folder " + folder.resolve(name) + " cannot be made: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      throw new java.io.UncheckedIOException(e);
+    }
+  }
+
+  private static DataDirectory lock(Path folder) throws StartupException, IOException {
+    Path file = folder.resolve("lock");
+    FileChannel channel =
+        FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+    if (tryLock(channel).isEmpty()) {
+      channel.close();
+      throw new StartupException(
+          "Candour is already running on the home "
+              + folder
+              + ". Stop it first, or set candour.home to another folder.");
+    }
+    return new DataDirectory(folder, channel);
+  }
+
+  private static Optional<FileLock> tryLock(FileChannel channel) throws IOException {
+    try {
+      return Optional.ofNullable(channel.tryLock());
+    } catch (OverlappingFileLockException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static void refuseTemporary(Path folder) throws StartupException {
+    Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath().normalize();
+    if (folder.startsWith(temporary)) {
+      throw new StartupException(
+          "The home "
+              + folder
+              + " is below the folder for temporary files, "
+              + temporary
+              + ", where the data could be deleted at any time. Set candour.home to another"
+              + " folder.");
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package org.candour.deploy.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import com.networknt.schema.ValidationMessage;
+import java.util.List;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/** The schemas of the OpenAPI specification that the service serves. */
+public final class ServedOpenApiSchemas {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private final JsonNode components;
+
+  public ServedOpenApiSchemas(String description) {
+    Object document = new Load(LoadSettings.builder().build()).loadFromString(description);
+    this.components = JSON.valueToTree(document).path("components");
+  }
+
+  /** Validates a response against the named schema and returns the errors. */
+  List<String> validate(String schema, JsonNode answer) {
+    JsonNode root =
+        JSON.createObjectNode()
+            .put("$schema", "https://json-schema.org/draft/2020-12/schema")
+            .put("$ref", "#/components/schemas/" + schema)
+            .set("components", components);
+    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+        .getSchema(root)
+        .validate(answer)
+        .stream()
+        .map(ValidationMessage::getMessage)
+        .sorted()
+        .toList();
+  }
+}

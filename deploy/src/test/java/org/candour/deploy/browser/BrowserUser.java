@@ -1,0 +1,268 @@
+package org.candour.deploy.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.LoadState;
+import com.microsoft.playwright.options.WaitForSelectorState;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Map;
+
+/** A page driver: a browser user who works through one partnership's pages, one form at a time. */
+public record BrowserUser(Page page, String partnership) {
+  private static final Locator.CheckOptions FORCED = new Locator.CheckOptions().setForce(true);
+
+  /** Returns the date this many weekdays before today, in London. */
+  public static LocalDate weekdaysAgo(int count) {
+    LocalDate day = LocalDate.now(ZoneId.of("Europe/London"));
+    for (int left = count; left > 0; ) {
+      day = day.minusDays(1);
+      left -= day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) > 0 ? 0 : 1;
+    }
+    return day;
+  }
+
+  /** Signs in as another person, who sees only what their own posts and seats allow. */
+  public void signInAs(String name) {
+    page.navigate("/sign-in");
+    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first().click();
+    page.waitForURL(url -> !url.contains("/sign-in"));
+  }
+
+  public void open(String path) {
+    assertEquals(200, page.navigate("/p/" + partnership + path).status(), path);
+  }
+
+  /** Follows the link for this act on this step, from the case's list of all steps. */
+  public void choose(String aCase, String step, String act) {
+    page.navigate(aCase + "/steps");
+    page.locator(".app-tasks a[href$='/steps/" + step + "/" + act + "']").first().click();
+    page.waitForURL(url -> url.contains("/steps/" + step + "/" + act));
+  }
+
+  /** Waits for the question and answers it, whatever its input type. */
+  public void answer(String name, String value) {
+    page.locator("main [name='" + name + "'], main [name='" + name + "-day']")
+        .first()
+        .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
+    page.waitForLoadState(LoadState.DOMCONTENTLOADED);
+    Locator radio =
+        page.locator("main input[type=radio][name='" + name + "'][value='" + value + "']");
+    Locator select = page.locator("main select[name='" + name + "']");
+    if (radio.count() > 0) {
+      radio.first().check(FORCED);
+    } else if (select.count() > 0) {
+      select.selectOption(value);
+    } else if (page.locator("main [name='" + name + "-day']").count() > 0) {
+      date(name, LocalDate.parse(value));
+    } else {
+      page.locator("main [name='" + name + "']").fill(value);
+    }
+  }
+
+  public void date(String name, LocalDate day) {
+    page.locator("main [name='" + name + "-day']").fill(Integer.toString(day.getDayOfMonth()));
+    page.locator("main [name='" + name + "-month']").fill(Integer.toString(day.getMonthValue()));
+    page.locator("main [name='" + name + "-year']").fill(Integer.toString(day.getYear()));
+  }
+
+  public void facts(Map<String, String> facts) {
+    facts.forEach((id, value) -> answer("fact-" + id, value));
+  }
+
+  /** Answers all remaining questions with the first option or a few words. */
+  public void answersTheRest() {
+    page.locator("input[type=radio][name^='answer-'][id]").all().stream()
+        .filter(r -> r.getAttribute("id").equals(r.getAttribute("name")))
+        .filter(r -> page.locator("[name='" + r.getAttribute("name") + "']:checked").count() == 0)
+        .forEach(r -> r.check(FORCED));
+    page.locator("textarea[name^='answer-'], input[type=text][name^='answer-']").all().stream()
+        .filter(f -> !f.getAttribute("name").matches(".*-(day|month|year|time)"))
+        .filter(f -> f.isVisible() && f.inputValue().isEmpty())
+        .forEach(f -> f.fill("Invented words."));
+    page.locator("input[name^='answer-'][name$='-day']").all().stream()
+        .filter(f -> f.isVisible() && f.inputValue().isEmpty())
+        .map(f -> f.getAttribute("name").replaceAll("-day$", ""))
+        .forEach(n -> date(n, weekdaysAgo(20)));
+  }
+
+  /** Marks the event as having already happened on this day. */
+  public void happened(LocalDate day) {
+    page.locator("input[name='basis'][value='report']").check(FORCED);
+    date("happened", day);
+  }
+
+  /** Presses a button and waits for the next page to load fully. */
+  public void press(String button) {
+    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).first().click();
+    page.waitForLoadState(LoadState.DOMCONTENTLOADED);
+  }
+
+  /** Refers a case that was received some days ago and ends on the case page. */
+  public String refers(String type, String agency, LocalDate received, Map<String, String> facts) {
+    open("/refer/" + type);
+    page.locator("#agency").selectOption(agency);
+    facts(facts);
+    answersTheRest();
+    happened(received);
+    press("Continue");
+    press("Send the referral");
+    assertShows("the review has begun");
+    return page.url().replaceAll("(/declare)?(\\?.*)?$", "");
+  }
+
+  /** Makes all the declarations required before the case is shown. */
+  public void declares(String aCase) {
+    page.navigate(aCase);
+    assertShows("Nothing more of it is shown to you until you have declared what follows");
+    page.locator("input[name='declarations']").all().forEach(box -> box.check(FORCED));
+    press("Declare it and go on");
+    assertShows("What you declared has been recorded");
+  }
+
+  /** Asserts that the URL shows the standard not-found page. */
+  public void assertNotFound(String url) {
+    assertEquals(404, page.navigate(url).status(), url);
+    assertTrue(page.title().startsWith("Page not found"), page.title());
+  }
+
+  /** Completes a step of the case's only review. */
+  public void does(String aCase, String step, LocalDate when) {
+    does(aCase, step, "", when);
+  }
+
+  public void does(String aCase, String step, String option, LocalDate when) {
+    choose(aCase, step, "do");
+    if (!option.isEmpty()) {
+      answer("option", option);
+      if (page.locator("input[name='seen']").count() == 0) {
+        press("Continue");
+      }
+    }
+    answersTheRest();
+    happened(when);
+    press("Record");
+    assertShows("It has been recorded");
+  }
+
+  /** Starts a policy draft, setting aside any that is already open. */
+  public void beginsDraft() {
+    open("/policy/draft");
+    if (page.locator("button:has-text('Set it aside')").count() > 0) {
+      press("Set it aside");
+      open("/policy/draft");
+    }
+    press("Begin a draft");
+  }
+
+  public void namesAgencies(String aCase, String... agencies) {
+    page.navigate(aCase + "/reviews/review-1/agencies");
+    for (String agency : agencies) {
+      page.locator("input[name='agencies'][value='" + agency + "']").check(FORCED);
+    }
+    press("Ask them");
+    assertShows("The agencies have been asked");
+  }
+
+  /** Answers for the user's own agency on a step that each involved agency must answer. */
+  public void answersForAgency(String aCase, String step, String option) {
+    choose(aCase, step, "return");
+    Locator atOnce = page.locator("button[name='option'][value='" + option + "']");
+    if (atOnce.count() > 0) {
+      atOnce.click();
+    } else {
+      if (page.locator("[name='option'][type=radio]").count() > 0) {
+        answer("option", option);
+      }
+      answersTheRest();
+      press("Send");
+    }
+    assertShows("answer has been sent");
+  }
+
+  /** Schedules a meeting for today with the decision on its agenda and ends on the meeting page. */
+  public String schedulesMeeting(String aCase, String step) {
+    return schedulesMeeting(aCase, step, weekdaysAgo(0), "0:01");
+  }
+
+  /** Schedules such a meeting for another day. */
+  public String schedulesMeeting(String aCase, String step, LocalDate day, String time) {
+    choose(aCase, step, "plan-meeting");
+    Locator anew = page.locator("input[name='meeting'][value='new'][type=radio]");
+    if (anew.count() > 0) {
+      anew.check(FORCED);
+    }
+    date("starts", day);
+    page.locator("[name='starts-time']").fill(time);
+    press("Put it on the agenda");
+    if (page.locator("#proposed").count()
+        > 0) { // a warning about a Saturday or about the case's time limits
+      press("Put it on the agenda");
+    }
+    assertShows("The case is on the agenda");
+    return page.url().replaceAll("\\?.*", "");
+  }
+
+  public void arrive(String meeting, String... people) {
+    page.navigate(meeting);
+    for (String person : people) {
+      answer("where-" + person, "room");
+    }
+    press("Save attendance");
+    assertShows("Attendance has been saved");
+  }
+
+  /**
+   * Gives the chair to the first person that the page lists as eligible to chair the whole meeting.
+   */
+  public void assignsChair(String meeting) {
+    page.navigate(meeting);
+    page.locator(".govuk-radios__item:has-text('May chair every item') input[name='chair']")
+        .first()
+        .check(FORCED);
+    press("Save who is in the chair");
+    assertShows("is recorded as chairing");
+  }
+
+  /** Opens the decision on the last item with this option. */
+  public void decides(String meeting, String option) {
+    page.navigate(meeting);
+    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Record the decision"))
+        .last()
+        .click();
+    answer("option", option);
+    press("Continue");
+  }
+
+  /** Records a disagreement on the last item. */
+  public void disagrees(String meeting) {
+    page.navigate(meeting);
+    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Record the decision"))
+        .last()
+        .click();
+    page.getByText("Record that there is no agreement").click();
+    answer("reason", "One of us sees it differently.");
+    press("Record the disagreement");
+    assertShows("The disagreement has been recorded");
+  }
+
+  public void allVoteFor() {
+    page.locator("input[name^='vote-'][value='AYE']").all().forEach(v -> v.check(FORCED));
+  }
+
+  /** Asserts that the page contains the text, waiting because a long page loads in parts. */
+  public void assertShows(String text) {
+    // the page that a click leads to may still be loading
+    assertThat(page.locator("main"))
+        .containsText(
+            text,
+            new LocatorAssertions.ContainsTextOptions().setUseInnerText(true).setTimeout(15_000));
+  }
+}

@@ -1,0 +1,137 @@
+package org.candour.deploy.mail;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import jakarta.mail.internet.MimeMessage;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.candour.body.MeetingMode;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.Outcome;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.mail.MailOutbox;
+import org.candour.casework.request.ReferenceDataCache;
+import org.candour.deploy.opening.InitialAppointment;
+import org.candour.deploy.opening.InstallationFixture;
+import org.candour.deploy.opening.PartnershipProvisioner;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+import org.candour.time.AtInstant;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A mail delivery run")
+class MailDeliveryRunTest {
+  private static final Instant NOW = Instant.parse("2026-06-01T09:00:00Z");
+  private static final PartnershipId KENT = new PartnershipId("kent");
+  private static final PersonId HANNAH = new PersonId("hannah");
+  private static final int MEETINGS = 30;
+
+  private static SmtpServerConfig server(int port) {
+    return new SmtpServerConfig(
+        "127.0.0.1",
+        port,
+        "none",
+        Optional.empty(),
+        "candour@example.org",
+        URI.create("https://candour.example.org"),
+        Duration.ofSeconds(5));
+  }
+
+  private static void done(Outcome<?> outcome) {
+    assertInstanceOf(Outcome.Done.class, outcome, outcome::toString);
+  }
+
+  @Test
+  void on_two_nodes_sends_each_mail_once_even_after_a_days_outage() throws Exception {
+    GreenMail green = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+    green.start();
+    int port = green.getSmtp().getPort();
+    green.stop();
+    try (InstallationFixture own = InstallationFixture.start()) {
+      PartnershipProvisioner opening =
+          new PartnershipProvisioner(
+              own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
+      opening.open(KENT);
+      opening.appoint(
+          KENT,
+          List.of(
+              InitialAppointment.ofPost(
+                  HANNAH, "Hannah Frost", "county-council", "partnership-manager")));
+      TenantUser hannah = new TenantUser(KENT, HANNAH);
+      done(
+          own.at(NOW)
+              .people()
+              .execute(
+                  hannah,
+                  new Command.NamePerson(HANNAH, "Hannah Frost", Optional.of("hannah@example.org")),
+                  CommandOptions.now()));
+      for (int i = 0; i < MEETINGS; i++) {
+        done(
+            own.at(NOW)
+                .meetings()
+                .call(
+                    hannah,
+                    "rapid-review-group",
+                    new AtInstant(NOW.plus(Duration.ofDays(20L + i))),
+                    MeetingMode.REMOTE,
+                    CommandOptions.now()));
+      }
+      runJob(own, port, NOW.plus(Duration.ofMinutes(5)));
+      green = new GreenMail(new ServerSetup(port, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+      green.start();
+      Instant tomorrow = NOW.plus(Duration.ofDays(1));
+      ExecutorService nodes = Executors.newFixedThreadPool(2);
+      Callable<Boolean> node =
+          () -> {
+            runJob(own, port, tomorrow);
+            return true;
+          };
+      for (Future<Boolean> future : nodes.invokeAll(List.of(node, node))) {
+        assertTrue(future.get());
+      }
+      nodes.shutdown();
+      runJob(own, port, tomorrow.plusSeconds(60));
+      MimeMessage[] all = green.getReceivedMessages();
+      assertEquals(MEETINGS, all.length);
+      assertEquals(MEETINGS, Arrays.stream(all).map(MailDeliveryRunTest::id).distinct().count());
+      assertFalse(own.at(tomorrow).mail().failed(hannah) > 0);
+    } finally {
+      green.stop();
+    }
+  }
+
+  private static void runJob(InstallationFixture own, int port, Instant now) {
+    MailOutbox outgoing =
+        new MailOutbox(
+            own.store(),
+            new ReferenceDataCache(InstallationFixture.TEXTS),
+            InstantSource.fixed(now));
+    new MailDeliveryRun(outgoing, server(port), Optional.empty()).deliver(List.of(KENT));
+  }
+
+  private static String id(MimeMessage mail) {
+    try {
+      return mail.getMessageID();
+    } catch (jakarta.mail.MessagingException e) {
+      throw new AssertionError(e);
+    }
+  }
+}

@@ -1,0 +1,370 @@
+package org.candour.deploy.mail;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import biweekly.Biweekly;
+import biweekly.ICalendar;
+import biweekly.component.VEvent;
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import jakarta.mail.BodyPart;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.candour.body.MeetingMode;
+import org.candour.casework.mail.MailFailure;
+import org.candour.casework.mail.RenderedMail;
+import org.candour.casework.mail.RenderedMail.Invitation;
+import org.candour.casework.mail.RenderedMail.Line;
+import org.candour.casework.mail.RenderedMail.Part;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+import org.candour.time.AtInstant;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.subethamail.smtp.MessageContext;
+import org.subethamail.smtp.MessageHandler;
+import org.subethamail.smtp.RejectException;
+import org.subethamail.smtp.auth.EasyAuthenticationHandlerFactory;
+import org.subethamail.smtp.auth.LoginFailedException;
+import org.subethamail.smtp.server.SMTPServer;
+
+@DisplayName("A mail that goes to a mail server")
+class SmtpConnectionTest {
+  private static final String HERE = "127.0.0.1";
+  private static final AtInstant STARTS = new AtInstant(Instant.parse("2026-07-14T09:00:00Z"));
+
+  private static SmtpServerConfig server(
+      int port, String encryption, Optional<SmtpServerConfig.Login> login) {
+    return new SmtpServerConfig(
+        HERE,
+        port,
+        encryption,
+        login,
+        "candour@example.org",
+        URI.create("https://candour.example.org"),
+        Duration.ofSeconds(2));
+  }
+
+  private static RenderedMail mail(String to, Optional<Invitation> invitation) {
+    return new RenderedMail(
+        new PartnershipId("northshire"),
+        "01kexwjwmvj7kbtrws5kzrqfh0",
+        new PersonId("ann"),
+        "Siân O’Brien \"Ann\"\r\nBcc: all@example.org",
+        to,
+        "Northshire & Partners",
+        "This is yours now: case NS-2026-0001",
+        List.of(
+            new Part(
+                "This is yours now",
+                "Ring us on 01234 567890.",
+                List.of(
+                    new Line(
+                        "Ask the <agencies>",
+                        "Case NS-2026-0001. Due by 15 January 2026.",
+                        List.of("cases", "NS-2026-0001"))))),
+        invitation);
+  }
+
+  private static Invitation invitation(int number, boolean off) {
+    return new Invitation(
+        "01kexwjwmvj7kbtrws5kzrqfh1",
+        "panel",
+        number,
+        off,
+        STARTS,
+        MeetingMode.REMOTE,
+        "Review Panel; for the learning, and the safeguarding, of children and of adults at risk",
+        false,
+        "https://video.example.org/join?panel=1,2&word=" + "a".repeat(80));
+  }
+
+  /** Sends the email and returns what an unencrypted mail server received. */
+  private static MimeMessage received(RenderedMail mail) throws Exception {
+    GreenMail green = new GreenMail(new ServerSetup(0, HERE, ServerSetup.PROTOCOL_SMTP));
+    green.start();
+    try (SmtpConnection relay =
+        SmtpConnection.connect(
+            server(green.getSmtp().getPort(), "none", Optional.empty()), none())) {
+      assertEquals(Optional.empty(), relay.send(mail));
+      assertEquals(1, green.getReceivedMessages().length);
+      return green.getReceivedMessages()[0];
+    } finally {
+      green.stop();
+    }
+  }
+
+  private static Optional<javax.net.ssl.SSLSocketFactory> none() {
+    return Optional.empty();
+  }
+
+  private static String text(BodyPart part) throws Exception {
+    try (InputStream content = part.getInputStream()) {
+      return new String(content.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  @Test
+  void says_the_same_as_text_and_as_html_with_a_link() throws Exception {
+    MimeMessage mail = received(mail("ann@example.org", Optional.empty()));
+    assertEquals("<01kexwjwmvj7kbtrws5kzrqfh0@candour.example.org>", mail.getMessageID());
+    assertEquals("This is yours now: case NS-2026-0001", mail.getSubject());
+    assertEquals("auto-generated", mail.getHeader("Auto-Submitted", null));
+    assertEquals(1, mail.getAllRecipients().length, "a name is no way to another recipient");
+    MimeMultipart both = (MimeMultipart) mail.getContent();
+    assertEquals(2, both.getCount());
+    String link = "https://candour.example.org/p/northshire/cases/NS-2026-0001";
+    for (int i = 0; i < 2; i++) {
+      String text = text(both.getBodyPart(i));
+      assertTrue(text.contains(link), text);
+      assertTrue(text.contains("Nobody reads replies to this mail."), text);
+      assertTrue(text.contains("Due by 15 January 2026"), text);
+      assertTrue(text.contains("Ring us on 01234 567890."), text);
+    }
+    assertTrue(text(both.getBodyPart(1)).contains("Ask the &lt;agencies&gt;"));
+  }
+
+  @Test
+  void carries_a_calendar_invitation_that_can_be_moved_and_cancelled() throws Exception {
+    for (Invitation sent : List.of(invitation(0, false), invitation(2, true))) {
+      MimeMultipart mixed =
+          (MimeMultipart) received(mail("ann@example.org", Optional.of(sent))).getContent();
+      MimeMultipart either = (MimeMultipart) mixed.getBodyPart(0).getContent();
+      BodyPart calendar = either.getBodyPart(2);
+      String method = sent.calledOff() ? "CANCEL" : "REQUEST";
+      assertTrue(calendar.getContentType().contains("method=" + method), calendar.getContentType());
+      assertEquals(text(calendar), text(mixed.getBodyPart(1)), "the same as a file");
+      assertEquals("invite.ics", mixed.getBodyPart(1).getFileName());
+      for (String line : text(calendar).split("\r\n", -1)) {
+        assertTrue(line.getBytes(StandardCharsets.UTF_8).length <= 75, line);
+      }
+      ICalendar read = Biweekly.parse(text(calendar)).first();
+      VEvent event = read.getEvents().get(0);
+      assertEquals(method, read.getMethod().getValue());
+      assertEquals("01kexwjwmvj7kbtrws5kzrqfh1@candour.example.org", event.getUid().getValue());
+      assertEquals(sent.number(), event.getSequence().getValue());
+      assertEquals(sent.what(), event.getSummary().getValue());
+      assertEquals(Date.from(STARTS.start()), event.getDateStart().getValue());
+      assertEquals(sent.link(), event.getLocation().getValue());
+      assertTrue(event.getDescription().getValue().startsWith("Join online: " + sent.link()));
+      assertEquals(1, event.getAttendees().size());
+      assertEquals("ann@example.org", event.getAttendees().get(0).getEmail());
+      assertEquals("candour@example.org", event.getOrganizer().getEmail());
+      assertEquals(sent.calledOff(), event.getStatus().isCancelled());
+    }
+  }
+
+  /** A mail server that rejects an unknown recipient permanently and a full mailbox temporarily. */
+  private static final class RejectingHandler implements MessageHandler {
+    private final List<String> taken;
+
+    RejectingHandler(List<String> taken) {
+      this.taken = taken;
+    }
+
+    @Override
+    public void from(String from) {}
+
+    @Override
+    public void recipient(String recipient) throws RejectException {
+      if (recipient.startsWith("gone@")) {
+        throw new RejectException(550, "5.1.1 No such user here");
+      }
+      if (recipient.startsWith("full@")) {
+        throw new RejectException(452, "4.2.2 Mailbox full");
+      }
+      taken.add(recipient);
+    }
+
+    @Override
+    public String data(InputStream data) throws java.io.IOException {
+      data.readAllBytes();
+      return null;
+    }
+
+    @Override
+    public void done() {}
+  }
+
+  @Test
+  void to_a_rejected_address_does_not_block_the_others() throws Exception {
+    List<String> taken = new ArrayList<>();
+    SMTPServer choosy =
+        SMTPServer.port(0)
+            .bindAddress(InetAddress.getLoopbackAddress())
+            .messageHandlerFactory((MessageContext context) -> new RejectingHandler(taken))
+            .build();
+    choosy.start();
+    try (SmtpConnection relay =
+        SmtpConnection.connect(
+            server(choosy.getPortAllocated(), "none", Optional.empty()), none())) {
+      List<Optional<MailFailure>> answers = new ArrayList<>();
+      for (String to : List.of("ann", "gone", "full", "ben")) {
+        answers.add(relay.send(mail(to + "@example.org", Optional.empty())));
+      }
+      assertEquals(
+          List.of(
+              Optional.empty(),
+              Optional.of(MailFailure.REFUSED),
+              Optional.of(MailFailure.NOT_NOW),
+              Optional.empty()),
+          answers);
+      assertEquals(List.of("ann@example.org", "ben@example.org"), taken);
+      assertEquals(
+          Optional.of(MailFailure.REFUSED),
+          relay.send(mail("ann example.org", Optional.empty())),
+          "what is no address");
+      assertTrue(relay.isOpen());
+    } finally {
+      choosy.stop();
+    }
+  }
+
+  @Test
+  void times_out_on_an_unresponsive_server() throws Exception {
+    try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      assertTimeoutPreemptively(
+          Duration.ofSeconds(20),
+          () ->
+              assertThrows(
+                  MessagingException.class,
+                  () ->
+                      SmtpConnection.connect(
+                          server(silent.getLocalPort(), "none", Optional.empty()), none())));
+    }
+  }
+
+  @Nested
+  @DisplayName("over an encrypted connection")
+  class Encrypted {
+    private static final char[] SECRET = "for-the-test".toCharArray();
+
+    /** Generates a certificate for localhost. */
+    private static SSLContext certified(Path folder) throws Exception {
+      Path store = folder.resolve("server.p12");
+      Process made =
+          new ProcessBuilder(
+                  Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                  "-genkeypair",
+                  "-alias",
+                  "server",
+                  "-keyalg",
+                  "EC",
+                  "-dname",
+                  "CN=" + HERE,
+                  "-ext",
+                  "san=ip:" + HERE,
+                  "-storetype",
+                  "PKCS12",
+                  "-keystore",
+                  store.toString(),
+                  "-storepass",
+                  new String(SECRET))
+              .inheritIO()
+              .start();
+      assertEquals(0, made.waitFor());
+      KeyStore keys = KeyStore.getInstance("PKCS12");
+      try (InputStream in = Files.newInputStream(store)) {
+        keys.load(in, SECRET);
+      }
+      KeyManagerFactory own = KeyManagerFactory.getInstance("PKIX");
+      own.init(keys, SECRET);
+      KeyStore trusted = KeyStore.getInstance("PKCS12");
+      trusted.load(null, null);
+      trusted.setCertificateEntry("server", keys.getCertificate("server"));
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init(trusted);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(own.getKeyManagers(), trust.getTrustManagers(), null);
+      return context;
+    }
+
+    @Test
+    void authenticates_and_is_accepted(@TempDir Path folder) throws Exception {
+      SSLContext context = certified(folder);
+      List<String> taken = new ArrayList<>();
+      SMTPServer strict =
+          SMTPServer.port(0)
+              .bindAddress(InetAddress.getLoopbackAddress())
+              .startTlsSocketFactory(context)
+              .requireTLS()
+              .requireAuth()
+              .authenticationHandlerFactory(
+                  new EasyAuthenticationHandlerFactory(
+                      (user, password, where) -> {
+                        if (!user.equals("candour") || !password.equals("right")) {
+                          throw new LoginFailedException();
+                        }
+                      }))
+              .messageHandlerFactory((MessageContext where) -> new RejectingHandler(taken))
+              .build();
+      strict.start();
+      try {
+        SmtpServerConfig with =
+            server(
+                strict.getPortAllocated(),
+                "starttls",
+                Optional.of(new SmtpServerConfig.Login("candour", "right")));
+        try (SmtpConnection relay =
+            SmtpConnection.connect(with, Optional.of(context.getSocketFactory()))) {
+          assertEquals(Optional.empty(), relay.send(mail("ann@example.org", Optional.empty())));
+        }
+        assertEquals(List.of("ann@example.org"), taken);
+        assertThrows(
+            MessagingException.class,
+            () -> SmtpConnection.connect(with, none()),
+            "an unknown certificate");
+        SmtpServerConfig wrong =
+            server(
+                strict.getPortAllocated(),
+                "starttls",
+                Optional.of(new SmtpServerConfig.Login("candour", "wrong")));
+        assertThrows(
+            MessagingException.class,
+            () -> SmtpConnection.connect(wrong, Optional.of(context.getSocketFactory())));
+      } finally {
+        strict.stop();
+      }
+    }
+
+    @Test
+    void never_falls_back_to_plain_text() {
+      GreenMail plain = new GreenMail(new ServerSetup(0, HERE, ServerSetup.PROTOCOL_SMTP));
+      plain.start();
+      try {
+        assertThrows(
+            MessagingException.class,
+            () ->
+                SmtpConnection.connect(
+                    server(plain.getSmtp().getPort(), "starttls", Optional.empty()), none()));
+        assertFalse(plain.getReceivedMessages().length > 0);
+      } finally {
+        plain.stop();
+      }
+    }
+  }
+}

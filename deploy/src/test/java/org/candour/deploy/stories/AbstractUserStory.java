@@ -1,0 +1,71 @@
+package org.candour.deploy.stories;
+
+import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.net.URI;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.candour.deploy.browser.BrowserTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The base class of end-to-end user stories. Each story is written once and run twice: without and
+ * with JavaScript.
+ */
+abstract class AbstractUserStory extends BrowserTest {
+  private final StoryEffortCounter jobs = new StoryEffortCounter();
+  private boolean scripts;
+
+  /** Runs the whole story, from sign-in to the end. */
+  abstract void story() throws Exception;
+
+  @Test
+  void without_scripts() throws Exception {
+    story();
+    System.out.println(jobs);
+  }
+
+  @Test
+  @Tag("long")
+  void with_scripts_and_without_accessibility_violations() throws Exception {
+    scripts = true;
+    story();
+  }
+
+  /** Attributes the following actions to this job. */
+  void job(String name) {
+    jobs.begin(name);
+  }
+
+  /** Opens a new browser and signs in as this user. */
+  StoryUser signsIn(String name) {
+    StoryUser colleague = openBrowser(ServiceWithMail.PARTNERSHIP);
+    colleague.signsIn(name);
+    return colleague;
+  }
+
+  /** Opens a new browser without signing in. */
+  StoryUser openBrowser(String partnership) {
+    Page page = pageOf(ServiceWithMail.get(scripts).address(), scripts);
+    return new StoryUser(page, partnership, scripts, jobs);
+  }
+
+  /** Returns the newest email to this person that contains all these words. */
+  ReceivedEmail mailTo(String person, String... words) throws Exception {
+    return ServiceWithMail.get(scripts).to(person, words);
+  }
+
+  /** Strips the service's base URL from a URL. */
+  static String path(String url) {
+    return URI.create(url).getPath();
+  }
+
+  /** Extracts the text of a PDF with an independent reader. */
+  static String read(byte[] pdf) throws IOException {
+    try (PDDocument all = Loader.loadPDF(pdf)) {
+      return new PDFTextStripper().getText(all);
+    }
+  }
+}

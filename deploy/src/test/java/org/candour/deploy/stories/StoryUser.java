@@ -1,0 +1,236 @@
+package org.candour.deploy.stories;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.candour.deploy.browser.AccessibilityChecker;
+import org.candour.deploy.browser.BrowserUser;
+
+/**
+ * A simulated user in a separate browser who works only through links, fields and buttons. Page
+ * loads and filled fields are counted. With JavaScript enabled, each kind of page is checked once
+ * for accessibility, at two widths.
+ */
+final class StoryUser {
+  private static final Set<String> LOOKED_AT = ConcurrentHashMap.newKeySet();
+  private static final long PATIENCE = 90_000;
+
+  /**
+   * A script that finds the questions in a button's form whose answers changed since the page
+   * loaded.
+   */
+  private static final String FILLED_IN =
+      """
+      button => new Set([...(button.form ? button.form.elements : [])]
+        .filter(field => field.matches('input:not([type=hidden]), select, textarea'))
+        .filter(field => field.type === 'file' ? field.files.length > 0
+          : field.type === 'radio' || field.type === 'checkbox'
+            ? field.checked && !field.defaultChecked
+          : field.tagName === 'SELECT'
+            ? field.selectedIndex
+              !== Math.max(0, [...field.options].findIndex(option => option.defaultSelected))
+          : field.value !== field.defaultValue)
+        .map(field => field.name.replace(/-(day|month|year|time)$/, ''))).size
+      """;
+
+  /**
+   * Delays the refresh of a self-refreshing page, which would otherwise reload during the check.
+   */
+  private static final String HELD =
+      """
+      const fetchNow = window.fetch
+      const wanted = new Promise(go => window.lookAgain = go)
+      window.fetch = (address, how) => address === location.href
+        ? wanted.then(() => fetchNow(address, how)) : fetchNow(address, how)
+      """;
+
+  private final Page page;
+  private final boolean scripts;
+  private final StoryEffortCounter jobs;
+  private final BrowserUser visitor;
+  private int came;
+
+  StoryUser(Page page, String partnership, boolean scripts, StoryEffortCounter jobs) {
+    this.page = page;
+    this.scripts = scripts;
+    this.jobs = jobs;
+    this.visitor = new BrowserUser(page, partnership);
+    page.onDOMContentLoaded(loadedPage -> came++);
+    page.addInitScript(HELD);
+  }
+
+  /** Returns a driver for actions outside the story, which are neither counted nor checked. */
+  BrowserUser untracked() {
+    return visitor;
+  }
+
+  Page page() {
+    return page;
+  }
+
+  /** Returns the page's URL without its flash message. */
+  String url() {
+    return page.url().replaceAll("[?#].*", "");
+  }
+
+  void signsIn(String name) {
+    opens("/sign-in");
+    presses(name);
+  }
+
+  /** Opens a URL, such as one from an email. */
+  void opens(String url) {
+    navigates(() -> page.navigate(url));
+  }
+
+  /** Opens a section of the service from the menu. */
+  void goesTo(String section) {
+    navigates(() -> link(page.locator("nav[aria-label='Menu']"), section).click());
+  }
+
+  void follows(String link) {
+    navigates(() -> link(page.locator("main"), link).click());
+  }
+
+  /**
+   * Follows the first link whose URL has this ending, for when several links have the same text.
+   */
+  void followsTo(String end) {
+    navigates(() -> page.locator("main a[href$='" + end + "']:visible").first().click());
+  }
+
+  /** Opens the first item on the work list, or the first item for this case. */
+  void takesUpWhatIsDue(String reference) {
+    navigates(
+        () ->
+            page.locator("#due ~ ol a.app-due-item__name[href*='/" + reference + "']")
+                .first()
+                .click());
+  }
+
+  /** Finds a step among all steps of the current case and starts this act on it. */
+  void takesUp(String step, String act) {
+    follows("All steps");
+    String task = ".app-tasks a[href$='/steps/" + step + "/" + act + "']";
+    navigates(() -> page.locator(task).first().click());
+  }
+
+  void presses(String name) {
+    Locator button =
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first();
+    jobs.fields(((Number) button.evaluate(FILLED_IN)).intValue());
+    navigates(button::click);
+  }
+
+  private static Locator link(Locator in, String text) {
+    return in.locator("a:visible:has-text('" + text + "')").first();
+  }
+
+  /** Expands a collapsed section. */
+  void expands(String summary) {
+    page.locator("summary:has-text('" + summary + "')").first().click();
+  }
+
+  void answers(String field, String value) {
+    visitor.answer(field, value);
+  }
+
+  void answers(Map<String, String> fields) {
+    fields.forEach(this::answers);
+  }
+
+  void ticks(String field, String value) {
+    page.locator("input[name='" + field + "'][value='" + value + "']")
+        .check(new Locator.CheckOptions().setForce(true));
+  }
+
+  void day(String field, LocalDate day) {
+    visitor.date(field, day);
+  }
+
+  /** Chooses one of a step's outcomes, on whichever page asks for it. */
+  void chooses(String option) {
+    answers("option", option);
+    if (page.locator("input[name='seen']").count() == 0) {
+      presses("Continue");
+    }
+  }
+
+  void uploads(String field, FilePayload... files) {
+    page.locator("#" + field).setInputFiles(files);
+  }
+
+  /** Downloads the file behind a link. */
+  byte[] downloads(String link) throws IOException {
+    Download download = page.waitForDownload(() -> link(page.locator("main"), link).click());
+    return Files.readAllBytes(download.path());
+  }
+
+  void reads(String... words) {
+    for (String text : words) {
+      visitor.assertShows(text);
+    }
+  }
+
+  /** Asserts that the page does not contain the text. */
+  void readsNothingOf(String words) {
+    assertTrue(!page.locator("main").innerText().contains(words), page.url());
+  }
+
+  /** Reloads the page until it contains the text, unless it refreshes itself. */
+  void waitsFor(String words) {
+    long end = System.currentTimeMillis() + PATIENCE;
+    while (!page.locator("main").innerText().contains(words)) {
+      assertTrue(System.currentTimeMillis() < end, page.url() + " does not say “" + words + "”");
+      if (scripts && page.locator("[data-look-again]").count() > 0) {
+        int before = came;
+        page.evaluate("window.lookAgain()");
+        page.waitForCondition(() -> came > before);
+      } else {
+        page.waitForTimeout(1000);
+        page.reload();
+      }
+    }
+    checkAccessibility();
+  }
+
+  /** Performs an action that loads another page. */
+  private void navigates(Runnable act) {
+    int before = came;
+    act.run();
+    page.waitForCondition(() -> came > before);
+    jobs.page();
+    checkAccessibility();
+  }
+
+  private void checkAccessibility() {
+    if (!scripts || !LOOKED_AT.add(kind())) {
+      return;
+    }
+    for (int width : new int[] {375, 1280}) {
+      page.setViewportSize(width, 900);
+      AccessibilityChecker.assertNoViolations(page);
+      assertEquals(
+          0,
+          page.evaluate(
+              "document.documentElement.scrollWidth - document.documentElement.clientWidth"),
+          page.url() + " scrolls sideways at " + width);
+    }
+  }
+
+  /** Identifies the kind of page by its headings. */
+  private String kind() {
+    return String.join("\n", page.locator("h1, h2, h3").allInnerTexts()).replaceAll("[0-9]+", "0");
+  }
+}

@@ -1,0 +1,44 @@
+package org.candour.engine.access;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.engine.progress.LazyList;
+
+/**
+ * Whether a person has access to a case, and why. A denial has no reasons and explains nothing.
+ *
+ * @param open whether access is granted
+ * @param grounds the reasons for access, each sufficient by itself
+ */
+public record AccessDecision(boolean open, List<AccessReason> grounds) {
+  public AccessDecision {
+    grounds = LazyList.orCopy(grounds);
+  }
+
+  /** Grants access if there is at least one reason. */
+  public AccessDecision(List<AccessReason> grounds) {
+    this(!grounds.isEmpty(), grounds);
+  }
+
+  static AccessDecision denied() {
+    return new AccessDecision(List.of());
+  }
+
+  /**
+   * Returns whether access comes from a partnership-wide post rather than from taking part in the
+   * case.
+   */
+  public boolean byOffice() {
+    return grounds.stream().anyMatch(AccessReason::office);
+  }
+
+  /**
+   * A reason for access.
+   *
+   * @param says its description, which names no person
+   * @param office whether it is a business unit or scrutineer post
+   * @param until the last day it applies; empty if open-ended
+   */
+  public record AccessReason(String says, boolean office, Optional<LocalDate> until) {}
+}

@@ -1,0 +1,64 @@
+package org.candour.engine.access;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.candour.body.Register;
+import org.candour.body.Seat;
+import org.candour.body.SeatResolver;
+import org.candour.body.appointment.Appointments;
+import org.candour.engine.ruling.Authority;
+import org.candour.framework.Constitution;
+import org.candour.framework.Framework;
+import org.candour.framework.FrameworkHistory;
+import org.candour.tenancy.PersonId;
+
+/**
+ * A person's roles in a partnership at an instant, as far as they determine case access.
+ *
+ * @param everyCase the name of the business unit or scrutineer post that gives access to every case
+ *     they are not excluded from; empty if they have access only to cases they are a party to
+ * @param parties the codes of the parties that they belong to
+ */
+public record AccessProfile(
+    PersonId person, LocalDate day, Optional<String> everyCase, Set<String> parties) {
+  public AccessProfile {
+    parties = Set.copyOf(parties);
+  }
+
+  public static AccessProfile of(
+      FrameworkHistory frameworks, Appointments all, PersonId person, Instant moment) {
+    Authority authority = Authority.at(moment, frameworks, all);
+    LocalDate day = authority.day();
+    Appointments appointments = authority.held();
+    Set<String> parties = new TreeSet<>();
+    parties.add(Parties.person(person));
+    authority.postsOf(person).forEach(post -> parties.add(Parties.post(post)));
+    if (!authority.isScrutineer(person)) {
+      // A scrutineer represents no agency, whichever one employs them.
+      AgencyPartyCodes agencyPartyCodes = new AgencyPartyCodes(frameworks, all, authority, person);
+      appointments
+          .agenciesOf(person, day)
+          .forEach(a -> agencyPartyCodes.codesFor(a).forEach(parties::add));
+    }
+    Appointments ownAppointments = new Appointments(appointments.heldBy(person, day));
+    for (Framework framework : frameworks.versions()) {
+      Register register = framework.register();
+      for (Constitution constitution : framework.bodies().values()) {
+        new SeatResolver(register, constitution.body(), ownAppointments)
+            .carriedBy(person, day)
+            .forEach(seat -> parties.add(code(constitution, seat, framework)));
+      }
+    }
+    return new AccessProfile(person, day, authority.partnershipWidePost(person), parties);
+  }
+
+  /** An unconditional seat uses the code of the whole body. */
+  private static String code(Constitution constitution, Seat seat, Framework framework) {
+    return seat.onlyWhen().isEmpty()
+        ? Parties.body(constitution.body().id(), framework.version())
+        : Parties.seat(constitution.body().id(), seat.id(), framework.version());
+  }
+}

@@ -1,0 +1,73 @@
+package org.candour.engine.access;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.body.Body;
+import org.candour.body.SeatResolver;
+import org.candour.body.appointment.Appointments;
+import org.candour.engine.involved.AgencyStandIns;
+import org.candour.engine.ruling.Authority;
+import org.candour.framework.Framework;
+import org.candour.framework.FrameworkHistory;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+
+/** Determines the party codes that a person has through one of their agencies. */
+record AgencyPartyCodes(
+    FrameworkHistory frameworks, Appointments all, Authority authority, PersonId person) {
+
+  List<String> codesFor(String agency) {
+    List<String> codes = new ArrayList<>();
+    codes.add(Parties.contact(agency, person));
+    codes.add(Parties.representative(agency, person));
+    LegacyAgencyAccess.until(frameworks)
+        .filter(then -> belongedTo(agency, then))
+        .ifPresent(then -> codes.add(Parties.agency(agency)));
+    AgencyStandIns standIns = new AgencyStandIns(authority);
+    Set<PersonId> contacts = standIns.contacts(agency);
+    if (contacts.contains(person)) {
+      codes.add(Parties.contact(agency));
+    } else if (contacts.isEmpty()) {
+      codes.add(Parties.fallback(agency));
+      frameworks
+          .versions()
+          .forEach(framework -> codes.addAll(fallbackCodes(agency, framework, standIns)));
+    }
+    return codes;
+  }
+
+  private boolean belongedTo(String agency, Instant then) {
+    return all.at(then).agenciesOf(person, LondonTime.dayOf(then)).contains(agency);
+  }
+
+  private List<String> fallbackCodes(String agency, Framework framework, AgencyStandIns standIns) {
+    return framework.reviews().values().stream()
+        .flatMap(AgencyParties::decidingBody)
+        .distinct()
+        .filter(body -> standsIn(agency, framework.body(body), framework, standIns))
+        .map(body -> Parties.fallback(agency, body, framework.version()))
+        .toList();
+  }
+
+  /** An agency's members of the body stand in for it. If it has none there, all its people do. */
+  private boolean standsIn(
+      String agency, Optional<Body> body, Framework framework, AgencyStandIns standIns) {
+    return body.map(
+            otherBody ->
+                !standIns.hasMembersOn(agency, otherBody, framework.register())
+                    || !new SeatResolver(framework.register(), otherBody, appointmentsAt(agency))
+                        .carriedBy(person, authority.day())
+                        .isEmpty())
+        .orElse(true);
+  }
+
+  private Appointments appointmentsAt(String agency) {
+    return new Appointments(
+        authority.held().heldBy(person, authority.day()).stream()
+            .filter(held -> held.agency().equals(agency))
+            .toList());
+  }
+}

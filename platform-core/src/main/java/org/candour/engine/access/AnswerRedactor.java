@@ -1,0 +1,258 @@
+package org.candour.engine.access;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.ReviewJournalIndex;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.framework.Framework;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.FileAttached;
+import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.journal.JournalEvent.StepDone;
+import org.candour.journal.ReviewStepKey;
+import org.candour.journal.Verdict;
+import org.candour.pathway.Paper;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+
+/**
+ * Redacts the answers in a case that one person may not see, because they feed a paper that is
+ * restricted to others or not yet available to them.
+ *
+ * <p>The entries remain without those answers: that something was done, and when, is not
+ * restricted. Nor are the facts of the case.
+ */
+final class AnswerRedactor {
+  private final CaseFile caseFile;
+  private final Assessment now;
+  private final Authority authority;
+  private final CaseReader reader;
+  private final PersonId person;
+  private final Set<String> agencies;
+  private final Set<String> startedReviews;
+  private final boolean seesAll;
+  private final Set<ReviewStepKey> hidden = new HashSet<>();
+  private final Set<ReviewStepKey> shared = new HashSet<>();
+  private final List<Reason> reasons = new ArrayList<>();
+  private final List<PaperStatus> papers = new ArrayList<>();
+
+  AnswerRedactor(CaseFile caseFile, Assessment now, CaseReader reader) {
+    this.caseFile = caseFile;
+    this.now = now;
+    this.authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
+    this.reader = reader;
+    this.person = reader.person();
+    this.agencies =
+        caseFile.appointmentsAt(now.about()).agenciesOf(person, LondonTime.dayOf(now.about()));
+    this.seesAll = reader.audits();
+    this.startedReviews =
+        now.reviews().stream().map(ReviewStatus::review).collect(Collectors.toSet());
+    now.reviews().forEach(review -> read(review, now));
+  }
+
+  private void read(ReviewStatus review, Assessment now) {
+    Optional<Framework> framework = caseFile.frameworks().version(review.version());
+    if (framework.isEmpty()) {
+      return;
+    }
+    PaperAccessPolicy ofReview =
+        new PaperAccessPolicy(caseFile, framework.get(), now, review, now.about());
+    Set<String> open = new HashSet<>();
+    for (Paper paper : ofReview.all()) {
+      List<Reason> against = seesAll ? List.of() : ofReview.restrictions(paper, person);
+      if (paper.seenBy().isEmpty() && !reader.reads(review.review())) {
+        papers.add(PaperStatus.of(review, paper, List.of(CaseVisibilityFilter.LEAST_DISCLOSURE)));
+        continue;
+      }
+      papers.add(PaperStatus.of(review, paper, against));
+      if (against.isEmpty()) {
+        open.addAll(paper.seenBy().isEmpty() ? List.of() : paper.drawnFrom());
+      } else {
+        paper.drawnFrom().forEach(step -> hidden.add(new ReviewStepKey(review.review(), step)));
+        reasons.addAll(against);
+      }
+    }
+    open.forEach(step -> shared.add(new ReviewStepKey(review.review(), step)));
+    hidden.removeAll(shared);
+  }
+
+  /** The steps and referrals behind the papers that the framework names this person for. */
+  Set<ReviewStepKey> shared() {
+    return shared;
+  }
+
+  /** Returns every paper of the case, with whether this person may see it. */
+  List<PaperStatus> papers() {
+    return List.copyOf(papers);
+  }
+
+  /** Returns the reasons for redaction; empty if nothing is withheld. */
+  List<Reason> reasons() {
+    return hidden.isEmpty() ? List.of() : reasons.stream().distinct().toList();
+  }
+
+  /** Returns the journal with the withheld answers removed. */
+  List<JournalEntry> redact(List<JournalEntry> journal, Set<Long> places) {
+    return journal.stream()
+        .map(entry -> places.contains(entry.place()) ? without(entry) : entry)
+        .toList();
+  }
+
+  private static JournalEntry without(JournalEntry entry) {
+    return new JournalEntry(
+        entry.subject(),
+        entry.place(),
+        entry.stamp(),
+        without(entry.what()),
+        without(entry.verdict()));
+  }
+
+  /**
+   * Redacts flags too: a flag may quote an answer, and its rule reveals which question was asked.
+   */
+  private static Verdict without(Verdict verdict) {
+    return new Verdict(
+        verdict.effective(),
+        verdict.marks().stream()
+            .filter(mark -> mark.kind() != EntryFlag.Kind.NOTE)
+            .map(mark -> mark.kind() == EntryFlag.Kind.LATE ? mark : without(mark))
+            .toList(),
+        verdict.criteria());
+  }
+
+  private static EntryFlag without(EntryFlag mark) {
+    return new EntryFlag(
+        mark.kind(), Optional.empty(), "What this mark says is withheld with the answers.");
+  }
+
+  /** The response chosen for a duty is redacted with the rest of the answers. */
+  private static JournalEvent without(JournalEvent event) {
+    if (event instanceof FileAttached file) {
+      return file.withheld();
+    }
+    return event instanceof StepDone done
+        ? new StepDone(done.review(), done.step(), done.agency(), Optional.empty(), Map.of())
+        : event.withAnswers(Map.of());
+  }
+
+  /** Returns the review without the responses to duties whose answers are withheld. */
+  ReviewStatus redact(ReviewStatus review, Set<Long> places) {
+    return hidden.isEmpty()
+        ? review
+        : review.with(
+            review.steps().stream().map(step -> redact(review.review(), step, places)).toList());
+  }
+
+  private StepStatus redact(String review, StepStatus step, Set<Long> places) {
+    return step.step() instanceof Step.Obligation
+            && hidden.contains(new ReviewStepKey(review, step.step().id()))
+        ? step.withholding(agencies, step.place().map(places::contains).orElse(true))
+        : step;
+  }
+
+  /** Returns the sequence numbers of the entries to redact, including their corrections. */
+  Set<Long> redactedSequenceNumbers(List<JournalEntry> journal) {
+    Set<Long> places = new HashSet<>();
+    Set<Long> takenBack = withdrawnReturns();
+    for (JournalEntry entry : journal) {
+      JournalEvent event = entry.what();
+      boolean corrects = ReviewJournalIndex.targetEntry(event).map(places::contains).orElse(false);
+      boolean forOthers =
+          isHidden(event) || isIneffectiveReferral(entry) || takenBack.contains(entry.place());
+      if (corrects || (forOthers && !isOwn(entry)) || isUnsentAttachment(entry)) {
+        places.add(entry.place());
+      }
+    }
+    return places;
+  }
+
+  /**
+   * Returns withdrawn returns and files removed from a return. The panel must not read them, even
+   * in a historical view of the case.
+   */
+  private Set<Long> withdrawnReturns() {
+    return seesAll
+        ? Set.of()
+        : KnownEntry.upTo(Instant.MAX, caseFile.journal()).stream()
+            .filter(known -> known.withdrawn() && isOfReturn(known.what()))
+            .map(KnownEntry::place)
+            .collect(Collectors.toSet());
+  }
+
+  private static boolean isOfReturn(JournalEvent event) {
+    return (event instanceof StepDone || event instanceof FileAttached)
+        && agencyOf(event).isPresent();
+  }
+
+  /**
+   * A referral without effect started no review, so no rule says who may see that review's papers.
+   * Its answers are shown only to people who see everything.
+   */
+  private boolean isIneffectiveReferral(JournalEntry entry) {
+    return !seesAll
+        && entry.what() instanceof ReviewOpened opened
+        && !startedReviews.contains(opened.review())
+        && caseFile
+            .frameworks()
+            .version(entry.stamp().framework())
+            .map(
+                framework ->
+                    framework.papers().values().stream().anyMatch(paper -> of(opened, paper)))
+            .orElse(false);
+  }
+
+  private static boolean of(ReviewOpened opened, Paper paper) {
+    return paper.review().equals(opened.type())
+        && paper.drawnFrom().contains(Paper.REFERRAL)
+        && !paper.seenBy().isEmpty();
+  }
+
+  /** A file attached to a return is visible only to the agency until the return is submitted. */
+  private boolean isUnsentAttachment(JournalEntry entry) {
+    return entry.what() instanceof FileAttached file
+        && file.agency().filter(agency -> !authority.represents(person, agency)).isPresent()
+        && !authority.isBusinessUnit(entry.stamp().by().person())
+        && file.of()
+            .flatMap(of -> now.review(of.review()).flatMap(review -> review.step(of.step())))
+            .filter(step -> !step.byAgency().containsKey(file.agency().get()))
+            .isPresent();
+  }
+
+  private boolean isHidden(JournalEvent event) {
+    if (event instanceof FileAttached file) {
+      return file.of()
+          .map(reviewStepKey -> new ReviewStepKey(reviewStepKey.review(), reviewStepKey.step()))
+          .map(hidden::contains)
+          .orElse(false);
+    }
+    return PaperSource.reviewOf(event)
+        .flatMap(review -> PaperSource.stepOf(event).map(step -> new ReviewStepKey(review, step)))
+        .map(hidden::contains)
+        .orElse(false);
+  }
+
+  /** People can always see their own answers and those of their agency. */
+  private boolean isOwn(JournalEntry entry) {
+    return entry.stamp().by().person().equals(person)
+        || agencyOf(entry.what()).map(agencies::contains).orElse(false);
+  }
+
+  private static Optional<String> agencyOf(JournalEvent event) {
+    return event instanceof FileAttached file ? file.agency() : PaperSource.agencyOf(event);
+  }
+}

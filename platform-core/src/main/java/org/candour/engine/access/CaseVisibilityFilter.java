@@ -1,0 +1,169 @@
+package org.candour.engine.access;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.engine.actions.ActionPlan;
+import org.candour.engine.cases.CaseAssessor;
+import org.candour.engine.involved.ActionOwners;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.HiddenStep;
+import org.candour.engine.progress.ReviewJournalIndex;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.journal.ActionEvent;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.ActionAgreed;
+import org.candour.journal.ReviewStepKey;
+import org.candour.pathway.CaseAccessRules;
+import org.candour.pathway.ReviewType;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Decides what one person may see of a case that they have access to. Pages, the REST API, search,
+ * exports, packs, letters, minutes, emails and webhooks are all built from its result.
+ *
+ * <p>Four filters apply in turn: outstanding declarations hide everything; {@link BlindSteps} hides
+ * the other side of a blind pair; {@link EntryFilter} and {@link AssessmentFilter} apply least
+ * disclosure; and {@link AnswerRedactor} applies the framework's own limits on papers.
+ *
+ * @param now the case at present: a person's current roles also govern a view of the past
+ */
+public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId person) {
+  /** Explains to a person who is not a full reader why the case is incomplete. */
+  public static final Reason LEAST_DISCLOSURE =
+      Reason.authority("You can see only the parts of this case that you need for your own tasks.")
+          .withRemedy("Ask the business unit if you need to see more.");
+
+  /**
+   * Filters a case.
+   *
+   * @param whole the assessment to filter, which may be of an earlier time
+   */
+  public VisibleCase of(Assessment whole) {
+    List<CaseAccessRules.Declaration> toDeclare = OutstandingDeclarations.by(person, caseFile, now);
+    if (!toDeclare.isEmpty()) {
+      return VisibleCase.awaiting(toDeclare, whole);
+    }
+    CaseReader reader = new CaseReader(caseFile, now, person);
+    BlindSteps blind = new BlindSteps(reader, whole);
+    List<HiddenStep> unseen = blind.hidden();
+    if (unseen.isEmpty()) {
+      return filter(reader, whole, caseFile.journal(), unseen);
+    }
+    CaseFile rest = caseFile.withJournal(blind.without(unseen, caseFile.journal()));
+    Assessment reassessed = new CaseAssessor(rest, whole.knownAt(), whole.about()).assess();
+    return filter(reader, reassessed.without(unseen), rest.journal(), unseen);
+  }
+
+  private VisibleCase filter(
+      CaseReader reader,
+      Assessment assessment,
+      List<JournalEntry> journal,
+      List<HiddenStep> unseen) {
+    AnswerRedactor papers = new AnswerRedactor(caseFile, now, reader);
+    EntryFilter entries = new EntryFilter(reader, now, papers.shared(), journal);
+    Set<Long> restricted = papers.redactedSequenceNumbers(entries.visible());
+    List<JournalEntry> visible = papers.redact(entries.visible(), restricted);
+    Set<Long> redacted = union(restricted, entries.redactedPlaces());
+    Assessment narrowed =
+        new AssessmentFilter(caseFile, reader, visible, papers.shared())
+            .apply(
+                assessment.redacted(review -> papers.redact(review, restricted)),
+                union(redacted, entries.hiddenPlaces()));
+    Set<String> limited =
+        Stream.concat(
+                Stream.of(ReviewType.OF_CASE), now.reviews().stream().map(ReviewStatus::review))
+            .filter(review -> !reader.reads(review))
+            .collect(Collectors.toUnmodifiableSet());
+    List<Reason> withheld = new ArrayList<>(papers.reasons());
+    if (!limited.isEmpty()) {
+      withheld.add(LEAST_DISCLOSURE);
+    }
+    return new VisibleCase(
+        narrowed,
+        visible,
+        unseen,
+        withheld,
+        redacted,
+        papers.papers().stream()
+            .filter(paper -> narrowed.review(paper.review()).isPresent())
+            .toList(),
+        List.of(),
+        limited);
+  }
+
+  private static Set<Long> union(Set<Long> some, Set<Long> others) {
+    Set<Long> all = new HashSet<>(some);
+    all.addAll(others);
+    return all;
+  }
+
+  /** Whether the person is a full reader of a review. They may still have to make declarations. */
+  public boolean reads(String review) {
+    return new CaseReader(caseFile, now, person).reads(review);
+  }
+
+  /**
+   * The actions for a person who cannot open the case, or has yet to make their declarations: those
+   * that they own, unless these derive from a step that is blind to them.
+   */
+  public ActionPlan ownActions() {
+    BlindSteps blind = new BlindSteps(new CaseReader(caseFile, now, person), now);
+    List<JournalEntry> journal = blind.without(blind.hidden(), caseFile.journal());
+    ActionPlan plan =
+        now.plan().isEmpty() ? now.plan() : ActionPlan.of(KnownEntry.upTo(now.knownAt(), journal));
+    ActionOwners owners =
+        ActionOwners.of(
+            caseFile, Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments()));
+    return new ActionPlan(
+        List.of(),
+        plan.actions().stream().filter(action -> owners.includes(person, action)).toList());
+  }
+
+  /**
+   * The reasons for a refusal, as the person may be told them. The engine explains a refusal from
+   * the whole case, so a refused command could otherwise reveal a decision or another agency's
+   * return.
+   */
+  public List<Reason> refusal(List<JournalEvent> attempted, List<Reason> reasons) {
+    VisibleCase visible = of(now);
+    if (attempted.stream().noneMatch(event -> isOutOfSight(event, visible))) {
+      return reasons;
+    }
+    List<Reason> aboutRole =
+        reasons.stream().filter(reason -> reason.kind() == Reason.Kind.AUTHORITY).toList();
+    return aboutRole.isEmpty() ? List.of(LEAST_DISCLOSURE) : aboutRole;
+  }
+
+  private boolean isOutOfSight(JournalEvent event, VisibleCase visible) {
+    if (!visible.toDeclare().isEmpty()) {
+      return false; // only declarations get this far
+    }
+    Optional<Long> amended = ReviewJournalIndex.targetEntry(event);
+    if (amended.isPresent()) {
+      long place = amended.get();
+      return caseFile.journal().stream().anyMatch(entry -> entry.place() == place)
+          && visible.journal().stream().noneMatch(entry -> entry.place() == place);
+    }
+    if (event instanceof ActionEvent update && !(event instanceof ActionAgreed)) {
+      return now.plan().action(update.action()).isPresent()
+          && visible.assessment().plan().action(update.action()).isEmpty();
+    }
+    return ReviewStepKey.from(event)
+        .filter(step -> has(now, step) && !has(visible.assessment(), step))
+        .isPresent();
+  }
+
+  private static boolean has(Assessment assessment, ReviewStepKey step) {
+    return assessment.review(step.review()).flatMap(review -> review.step(step.step())).isPresent();
+  }
+}

@@ -1,0 +1,103 @@
+package org.candour.engine.access;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.criteria.Value;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.form.Chronology;
+import org.candour.form.Field;
+import org.candour.form.GroupSubfield;
+import org.candour.pathway.Paper;
+import org.candour.time.EventTime;
+import org.candour.time.OnDate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of several answers merged into one table, earliest first. Undated rows come last, and
+ * rows with the same date stay in the order in which the agencies answered.
+ *
+ * @param columns the column headings, apart from the agency
+ * @param empty the number of answers without rows, because they were erased or answered "not known"
+ *     or "none"
+ * @param by the index of the sort column, from 0
+ */
+public record MergedTable(List<String> columns, int by, int empty, List<Line> lines) {
+  public MergedTable {
+    columns = List.copyOf(columns);
+    lines = List.copyOf(lines);
+  }
+
+  /**
+   * A row.
+   *
+   * @param agency the agency that supplied it; empty if it was not an agency's own answer
+   * @param when the date it is sorted by; empty if undated
+   * @param cells the text of each column
+   */
+  public record Line(Optional<String> agency, Optional<EventTime> when, List<String> cells) {
+    public Line {
+      cells = List.copyOf(cells);
+    }
+  }
+
+  /** Builds the table of a single chronology. */
+  static MergedTable of(Field asked, Value.Rows rows) {
+    Paper.Merge merge = new Paper.Merge(asked.id(), Chronology.DAY);
+    return new MergedTable(
+        asked.parts().stream().map(part -> part.field().label()).toList(),
+        asked.parts().stream().map(part -> part.field().id()).toList().indexOf(Chronology.DAY),
+        0,
+        Chronology.sorted(rows.rows()).rows().stream()
+            .map(row -> line(merge, asked.parts(), Optional.empty(), row))
+            .toList());
+  }
+
+  static MergedTable of(Paper.Merge merge, Optional<Field> asked, List<KnownEntry> from) {
+    List<GroupSubfield> parts = asked.map(Field::parts).orElse(List.of());
+    List<Line> lines = new ArrayList<>();
+    int empty = 0;
+    for (KnownEntry known : from) {
+      Value value = known.what().answers().getOrDefault(merge.question(), new Value.NotKnown());
+      if (value.open() instanceof Value.Rows rows) {
+        Optional<String> agency = PaperSource.agencyOf(known.what());
+        rows.rows().forEach(row -> lines.add(line(merge, parts, agency, row)));
+      } else if (known.what().answers().containsKey(merge.question())) {
+        empty++;
+      }
+    }
+    lines.sort(Comparator.comparing(line -> line.when().map(EventTime::start).orElse(Instant.MAX)));
+    List<String> ids = parts.stream().map(part -> part.field().id()).toList();
+    return new MergedTable(
+        parts.stream().map(part -> part.field().label()).toList(),
+        ids.indexOf(merge.by()),
+        empty,
+        lines);
+  }
+
+  private static Line line(
+      Paper.Merge merge,
+      List<GroupSubfield> parts,
+      Optional<String> agency,
+      Map<String, Value> row) {
+    return new Line(
+        agency,
+        Optional.ofNullable(row.get(merge.by())).flatMap(MergedTable::when),
+        parts.stream()
+            .map(GroupSubfield::field)
+            .map(part -> words(part, row.get(part.id())))
+            .toList());
+  }
+
+  /** A partial date sorts as its first possible day. */
+  private static Optional<EventTime> when(Value value) {
+    return value.moment().or(() -> value.knownDay().map(day -> new OnDate(day.first())));
+  }
+
+  private static String words(Field part, @Nullable Value value) {
+    return value == null ? "" : part.words(value);
+  }
+}

@@ -1,0 +1,58 @@
+package org.candour.engine.access;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.candour.engine.involved.AccessRecord;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.framework.Framework;
+import org.candour.journal.JournalEvent.ConflictEnded;
+import org.candour.pathway.CaseAccessRules;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+
+/**
+ * Finds the declarations that a person must still make, under the framework in force, before seeing
+ * a case's papers. People with partnership-wide access do not take part in the case and are exempt.
+ */
+public final class OutstandingDeclarations {
+  private OutstandingDeclarations() {}
+
+  public static List<CaseAccessRules.Declaration> by(
+      PersonId person, CaseFile caseFile, Assessment now) {
+    List<CaseAccessRules.Declaration> asked =
+        caseFile
+            .frameworks()
+            .on(LondonTime.dayOf(now.about()))
+            .map(Framework::access)
+            .map(access -> List.copyOf(access.declarations().values()))
+            .orElse(List.of());
+    if (asked.isEmpty()
+        || AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, now.about())
+            .everyCase()
+            .isPresent()) {
+      return List.of();
+    }
+    Set<String> declared =
+        AccessRecord.of(caseFile.journal()).declared().getOrDefault(person, Set.of());
+    return asked.stream()
+        .filter(declaration -> !declared.contains(declaration.id()))
+        .filter(declaration -> !declaration.orDealtWith() || !dealtWith(person, caseFile))
+        .toList();
+  }
+
+  /**
+   * The handling of a conflict of interest is in the audit trail, so the person is not asked to
+   * declare that there is none.
+   */
+  private static boolean dealtWith(PersonId person, CaseFile caseFile) {
+    return KnownEntry.upTo(Instant.MAX, caseFile.journal()).stream()
+        .filter(KnownEntry::isActive)
+        .anyMatch(
+            k ->
+                k.what() instanceof ConflictEnded conflictEnded
+                    && conflictEnded.person().equals(person));
+  }
+}

@@ -1,0 +1,133 @@
+package org.candour.engine.access;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.framework.Framework;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Paper;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+import org.candour.rule.Sentence;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+
+/** Decides who may see the papers of one review. */
+public record PaperAccessPolicy(
+    CaseFile caseFile, Framework framework, Assessment now, ReviewStatus review, Instant at) {
+  /** Finds a paper by id, if it belongs to this review type. */
+  public Optional<Paper> find(String id) {
+    return Optional.ofNullable(framework.papers().get(id))
+        .filter(paper -> paper.review().equals(review.type().id()));
+  }
+
+  /** Returns the papers of this review type, in framework order. */
+  List<Paper> all() {
+    return framework.papers().values().stream()
+        .filter(paper -> paper.review().equals(review.type().id()))
+        .toList();
+  }
+
+  /** Returns the ids of the papers that are currently drafts. */
+  public Set<String> drafts() {
+    return all().stream()
+        .filter(paper -> PaperStatus.isDraft(review, paper))
+        .map(Paper::id)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns the reasons why this person may not see a paper; none if they may, or if the framework
+   * does not say.
+   */
+  public List<Reason> restrictions(Paper paper, PersonId person) {
+    Authority authority = Authority.at(at, caseFile.frameworks(), caseFile.appointments());
+    Owner.ResolutionContext seats = authority.seats(framework, now.facts());
+    List<Paper.Access> applicable =
+        paper.seenBy().stream()
+            .filter(access -> access.who().isHeldBy(person, authority.day(), seats))
+            .toList();
+    if (paper.seenBy().isEmpty()
+        || applicable.stream().anyMatch(access -> permits(access, person))) {
+      return List.of();
+    }
+    return applicable.isEmpty()
+        ? List.of(notInAudience(paper))
+        : applicable.stream().map(access -> wrongStage(paper, access)).distinct().toList();
+  }
+
+  private boolean permits(Paper.Access access, PersonId person) {
+    return access.after().map(this::done).orElse(true)
+        && !access.until().map(this::done).orElse(false)
+        && access.once().map(step -> doneBy(step, person)).orElse(true);
+  }
+
+  private boolean done(String step) {
+    return review.step(step).flatMap(StepStatus::met).isPresent();
+  }
+
+  /** Returns whether the person completed the step, or their agency did if each agency owes it. */
+  private boolean doneBy(String step, PersonId person) {
+    Set<String> agencies = caseFile.appointmentsAt(at).agenciesOf(person, LondonTime.dayOf(at));
+    return entries()
+        .filter(known -> PaperSource.stepOf(known.what()).equals(Optional.of(step)))
+        .anyMatch(
+            known ->
+                known.entry().stamp().by().person().equals(person)
+                    || PaperSource.agencyOf(known.what()).map(agencies::contains).orElse(false));
+  }
+
+  private Stream<KnownEntry> entries() {
+    return PaperCompiler.entries(review, caseFile.journal(), at);
+  }
+
+  private static Reason notInAudience(Paper paper) {
+    List<String> who =
+        paper.seenBy().stream().map(access -> access.who().said()).distinct().toList();
+    return Reason.authority(
+            "“" + paper.name() + "” is for " + Sentence.and(who) + ". " + paper.rule().says())
+        .withRule(paper.rule())
+        .withRemedy("Ask the business unit if you need to see it.");
+  }
+
+  private Reason wrongStage(Paper paper, Paper.Access access) {
+    List<String> conditions = new ArrayList<>();
+    access
+        .after()
+        .filter(step -> !done(step))
+        .ifPresent(s -> conditions.add("after " + quotedStepName(s)));
+    access
+        .until()
+        .filter(this::done)
+        .ifPresent(s -> conditions.add("only until " + quotedStepName(s)));
+    access.once().ifPresent(s -> conditions.add("once they have done " + quotedStepName(s)));
+    return Reason.of(
+        paper.rule(),
+        "“"
+            + paper.name()
+            + "” is seen by "
+            + access.who().said()
+            + " "
+            + Sentence.and(conditions)
+            + ".");
+  }
+
+  private String quotedStepName(String step) {
+    return "“" + review.type().step(step).map(Step::name).orElse(step) + "”";
+  }
+
+  /** Returns the compiler for a paper's content. */
+  public PaperCompiler compiler(Paper paper) {
+    return new PaperCompiler(paper, review, caseFile.journal(), at);
+  }
+}

@@ -1,0 +1,87 @@
+package org.candour.engine.access;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.form.Field;
+import org.candour.form.FieldKind;
+import org.candour.form.PathwayQuestion;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.Paper;
+import org.candour.pathway.Step;
+
+/**
+ * Compiles a paper's content from the effective entries of a journal, either the whole journal or
+ * the part that one user may see.
+ */
+public record PaperCompiler(
+    Paper paper, ReviewStatus review, List<JournalEntry> journal, Instant at) {
+  static Stream<KnownEntry> entries(ReviewStatus review, List<JournalEntry> journal, Instant at) {
+    return KnownEntry.upTo(at, journal).stream()
+        .filter(KnownEntry::isActive)
+        .filter(known -> PaperSource.reviewOf(known.what()).equals(Optional.of(review.review())));
+  }
+
+  private List<KnownEntry> entries() {
+    return entries(review, journal, at)
+        .filter(
+            known ->
+                PaperSource.stepOf(known.what()).map(paper.drawnFrom()::contains).orElse(false))
+        .sorted(Comparator.comparing(known -> known.happened().start()))
+        .toList();
+  }
+
+  /** Returns the entries that the paper is compiled from, in order of occurrence. */
+  public List<PaperSource> sources() {
+    return entries().stream().map(this::sources).toList();
+  }
+
+  /** Returns the rows that the paper merges, earliest first, or empty if it merges none. */
+  public Optional<MergedTable> merged() {
+    return paper
+        .merges()
+        .map(merge -> MergedTable.of(merge, paper.mergedField(review.type()), entries()));
+  }
+
+  private PaperSource sources(KnownEntry known) {
+    String step = PaperSource.stepOf(known.what()).orElseThrow();
+    return new PaperSource(
+        known.place(),
+        step,
+        review.type().step(step).map(Step::name).orElse(review.type().name()),
+        PaperSource.agencyOf(known.what()),
+        known.happened(),
+        PaperSource.cameTo(known.what(), review.type().step(step)),
+        lines(step, known.what()));
+  }
+
+  /** A question shown in the merged table is not repeated under each entry. */
+  private boolean isMerged(String question) {
+    return paper.merges().filter(merge -> merge.question().equals(question)).isPresent();
+  }
+
+  private List<PaperSource.Line> lines(String step, JournalEvent event) {
+    Map<String, Value> answers = event.answers();
+    return Paper.asks(step, review.type()).stream()
+        .map(PathwayQuestion::field)
+        .filter(field -> answers.containsKey(field.id()) && !isMerged(field.id()))
+        .map(field -> line(field, answers.getOrDefault(field.id(), new Value.NotKnown())))
+        .toList();
+  }
+
+  private static PaperSource.Line line(Field field, Value value) {
+    return new PaperSource.Line(
+        field.label(),
+        field.words(value),
+        field.kind() == FieldKind.CHRONOLOGY && value.open() instanceof Value.Rows rows
+            ? Optional.of(MergedTable.of(field, rows))
+            : Optional.empty());
+  }
+}

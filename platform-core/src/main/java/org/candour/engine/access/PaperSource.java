@@ -1,0 +1,109 @@
+package org.candour.engine.access;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.form.Option;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.DecisionMade;
+import org.candour.journal.JournalEvent.DisagreementSettled;
+import org.candour.journal.JournalEvent.EndorsementGiven;
+import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.journal.JournalEvent.StepDone;
+import org.candour.pathway.DecisionOption;
+import org.candour.pathway.EndorsementOutcome;
+import org.candour.pathway.Paper;
+import org.candour.pathway.Step;
+import org.candour.time.EventTime;
+
+/**
+ * An entry that a paper is compiled from.
+ *
+ * @param place the entry's sequence number
+ * @param step the step id, or {@code referral} for the referral
+ * @param agency the agency that gave it, if each involved agency owes one
+ * @param cameTo the label of the chosen answer, option or outcome
+ * @param lines its answers as text, in question order
+ */
+public record PaperSource(
+    long place,
+    String step,
+    String stepName,
+    Optional<String> agency,
+    EventTime happened,
+    Optional<String> cameTo,
+    List<Line> lines) {
+  public PaperSource {
+    lines = List.copyOf(lines);
+  }
+
+  /**
+   * A question and its answer, as text.
+   *
+   * @param entries the rows of a chronology, for which the text gives only the count
+   */
+  public record Line(String label, String words, Optional<MergedTable> entries) {
+    /** Creates a line whose text is the complete answer. */
+    public Line(String label, String words) {
+      this(label, words, Optional.empty());
+    }
+  }
+
+  static Optional<String> reviewOf(JournalEvent event) {
+    if (event instanceof StepDone done) {
+      return Optional.of(done.review());
+    }
+    if (event instanceof DecisionMade made) {
+      return Optional.of(made.review());
+    }
+    if (event instanceof DisagreementSettled settled) {
+      return Optional.of(settled.review());
+    }
+    return event instanceof EndorsementGiven given
+        ? Optional.of(given.review())
+        : event instanceof ReviewOpened opened ? Optional.of(opened.review()) : Optional.empty();
+  }
+
+  static Optional<String> stepOf(JournalEvent event) {
+    if (event instanceof StepDone done) {
+      return Optional.of(done.step());
+    }
+    if (event instanceof DecisionMade made) {
+      return Optional.of(made.step());
+    }
+    if (event instanceof DisagreementSettled settled) {
+      return Optional.of(settled.step());
+    }
+    return event instanceof EndorsementGiven given
+        ? Optional.of(given.step())
+        : event instanceof ReviewOpened ? Optional.of(Paper.REFERRAL) : Optional.empty();
+  }
+
+  /** Returns the step's label for the chosen answer, option or outcome. */
+  static Optional<String> cameTo(JournalEvent event, Optional<Step> step) {
+    if (event instanceof StepDone done && step.orElse(null) instanceof Step.Obligation duty) {
+      return done.answer()
+          .flatMap(id -> duty.answers().stream().filter(o -> o.id().equals(id)).findFirst())
+          .map(Option::label);
+    }
+    if (step.orElse(null) instanceof Step.Decision decision) {
+      Optional<String> option =
+          event instanceof DecisionMade made
+              ? Optional.of(made.option())
+              : event instanceof DisagreementSettled settled
+                  ? Optional.of(settled.option())
+                  : Optional.empty();
+      return option.flatMap(decision::option).map(DecisionOption::label);
+    }
+    return event instanceof EndorsementGiven given
+            && step.orElse(null) instanceof Step.Endorsement endorsement
+        ? endorsement.outcome(given.outcome()).map(EndorsementOutcome::label)
+        : Optional.empty();
+  }
+
+  static Optional<String> agencyOf(JournalEvent event) {
+    if (event instanceof StepDone done) {
+      return done.agency();
+    }
+    return event instanceof ReviewOpened opened ? Optional.of(opened.agency()) : Optional.empty();
+  }
+}

@@ -1,0 +1,198 @@
+package org.candour.engine.access;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.body.Agency;
+import org.candour.body.Post;
+import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.HoldsPost;
+import org.candour.engine.involved.AccessRecord;
+import org.candour.engine.involved.AgencyStandIns;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.CaseJournalIndex;
+import org.candour.engine.progress.ReviewJournalIndex;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.framework.Framework;
+import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.pathway.Owner;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Resolves a recipient named in the policy to the people to notify about a review. An agency
+ * resolves to its representatives in the case. People with a conflict of interest are always left
+ * out.
+ */
+public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatus review) {
+
+  /** Returns the people to notify; none for a recipient outside the service. */
+  public Set<PersonId> people(Owner recipient) {
+    Set<PersonId> excluded = access().excluded().keySet();
+    return resolve(recipient)
+        .filter(person -> !excluded.contains(person))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Returns the names of the recipients for which the service has no one to notify. */
+  public List<String> unreachable(Owner recipient) {
+    Optional<Framework> version = caseFile.frameworks().version(review.version());
+    Set<PersonId> excluded = access().excluded().keySet();
+    if (recipient instanceof Owner.HolderOf holderOf
+        && version.filter(framework -> requiredInEveryAgency(holderOf, framework)).isPresent()) {
+      Set<PersonId> people = people(recipient);
+      return version.get().agencies().values().stream()
+          .filter(agency -> people.stream().noneMatch(person -> holdsFor(person, holderOf, agency)))
+          .map(Agency::name)
+          .toList();
+    }
+    Optional<Set<String>> agencies = version.flatMap(framework -> agencies(recipient, framework));
+    if (agencies.isEmpty()) {
+      return people(recipient).isEmpty() ? List.of(recipient.name()) : List.of();
+    }
+    return agencies.get().stream() // empty if no agency is involved
+        .filter(agency -> representatives(agency).allMatch(excluded::contains))
+        .map(agency -> version.orElseThrow().register().agencyName(agency))
+        .toList();
+  }
+
+  /** Returns whether every agency must have its own holder of the post. */
+  private static boolean requiredInEveryAgency(Owner.HolderOf recipient, Framework version) {
+    return Optional.ofNullable(version.posts().get(recipient.post()))
+        .filter(Post::inEvery)
+        .isPresent();
+  }
+
+  private boolean holdsFor(PersonId person, Owner.HolderOf recipient, Agency agency) {
+    Authority authority = authority();
+    return authority.held().heldBy(person, authority.day()).stream()
+        .anyMatch(
+            appointment ->
+                appointment.agency().equals(agency.id())
+                    && appointment.holding() instanceof HoldsPost holdsPost
+                    && holdsPost.post().equals(recipient.post()));
+  }
+
+  private AccessRecord access() {
+    return AccessRecord.of(caseFile.journal());
+  }
+
+  private Authority authority() {
+    return Authority.at(whole.about(), caseFile.frameworks(), caseFile.appointments());
+  }
+
+  private Stream<PersonId> resolve(Owner recipient) {
+    Optional<Framework> version = caseFile.frameworks().version(review.version());
+    if (version.isEmpty()) {
+      return Stream.empty();
+    }
+    if (recipient instanceof Owner.WhoeverReferred) {
+      return referrers();
+    }
+    Optional<Set<String>> agencies = agencies(recipient, version.get());
+    if (agencies.isPresent()) {
+      return agencies.get().stream().flatMap(this::representatives);
+    }
+    Authority authority = authority();
+    Owner.ResolutionContext seats = authority.seats(version.get(), whole.facts());
+    return peopleMatching(person -> recipient.isHeldBy(person, authority.day(), seats));
+  }
+
+  private Stream<PersonId> peopleMatching(Predicate<PersonId> condition) {
+    Authority authority = authority();
+    return authority
+        .held()
+        .on(authority.day())
+        .map(Appointment::person)
+        .distinct()
+        .filter(condition);
+  }
+
+  /** Returns the agencies that a recipient refers to, or empty if it is not an agency. */
+  private Optional<Set<String>> agencies(Owner recipient, Framework version) {
+    if (recipient instanceof Owner.OfAgency ofAgency) {
+      return Optional.of(Set.of(ofAgency.agency()));
+    }
+    if (recipient instanceof Owner.AgencyTagged agencyTagged) {
+      return Optional.of(
+          version.agencies().values().stream()
+              .filter(agency -> agency.tags().contains(agencyTagged.tag()))
+              .map(Agency::id)
+              .collect(Collectors.toCollection(TreeSet::new)));
+    }
+    return recipient instanceof Owner.ByAgency byAgency
+        ? Optional.of(byAgency.asked(involved(), version.register()))
+        : Optional.empty();
+  }
+
+  private Set<String> involved() {
+    return new CaseJournalIndex(whole.knownAt(), caseFile)
+        .review(review.review())
+        .map(ReviewJournalIndex::involved)
+        .orElse(Set.of());
+  }
+
+  /**
+   * Returns the agency's contact in the case; failing that, the holders of the policy's contact
+   * post; failing that, its people with access to the case.
+   */
+  private Stream<PersonId> representatives(String agency) {
+    Authority authority = authority();
+    Optional<PersonId> contact =
+        access()
+            .representativesOf(agency)
+            .contact()
+            .filter(
+                person -> authority.held().agenciesOf(person, authority.day()).contains(agency));
+    if (contact.isPresent()) {
+      return contact.stream();
+    }
+    Set<PersonId> standIns = new AgencyStandIns(authority).contacts(agency);
+    return standIns.isEmpty()
+        ? peopleMatching(
+            person ->
+                authority.represents(person, agency)
+                    && !authority.isBusinessUnit(person)
+                    && new AccessRules(caseFile, whole).of(person).open())
+        : standIns.stream();
+  }
+
+  /**
+   * Returns the referrer while they still represent their agency, otherwise the agency's
+   * representatives.
+   */
+  private Stream<PersonId> referrers() {
+    Authority authority = authority();
+    return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
+        .filter(known -> known.isActive() && known.what() instanceof ReviewOpened)
+        .filter(known -> ((ReviewOpened) known.what()).review().equals(review.review()))
+        .flatMap(
+            known -> {
+              PersonId person = known.entry().stamp().by().person();
+              return authority.represents(person, review.agency())
+                      && !authority.isBusinessUnit(person)
+                  ? Stream.of(person)
+                  : representatives(review.agency());
+            });
+  }
+
+  /** Whether a notice is meant for this person, or for an agency that they speak for. */
+  boolean includes(Owner told, PersonId person) {
+    Authority authority = authority();
+    if (told instanceof Owner.WhoeverReferred) {
+      return authority.represents(person, review.agency());
+    }
+    return caseFile
+        .frameworks()
+        .version(review.version())
+        .flatMap(version -> agencies(told, version))
+        .map(agencies -> agencies.stream().anyMatch(agency -> authority.represents(person, agency)))
+        .orElseGet(() -> people(told).contains(person));
+  }
+}

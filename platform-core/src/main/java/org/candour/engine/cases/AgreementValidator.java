@@ -1,0 +1,162 @@
+package org.candour.engine.cases;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.EscalationPosition;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Agreed;
+import org.candour.journal.JournalEvent.DisagreementSettled;
+import org.candour.journal.JournalEvent.EndorsementGiven;
+import org.candour.journal.JournalEvent.Extended;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.pathway.TimeLimit;
+import org.candour.rule.Reason;
+
+/** Validates one member's agreement to an act of their body. */
+record AgreementValidator(
+    Agreed it,
+    StepStatus standing,
+    CaseContext context,
+    CaseFile caseFile,
+    ValidationResult judgement) {
+  static void validate(
+      Agreed agreed, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    context
+        .review(agreed.review(), judgement)
+        .flatMap(r -> context.step(r, agreed.step(), Step.class, judgement))
+        .ifPresent(
+            standing ->
+                new AgreementValidator(agreed, standing, context, caseFile, judgement).validate());
+  }
+
+  private void validate() {
+    if (context.reported()) {
+      judgement.addViolation(
+          Reason.integrity("basis", "Every member agrees for their own part, here and now.")
+              .withRemedy("What the body has agreed to already is reported by the business unit."));
+    }
+    Optional<Owner.OfBody> body = bodies().filter(context::holds).findFirst();
+    if (body.isEmpty()) {
+      judgement.addViolation(notAMember());
+      return;
+    }
+    if (hasAgreed()) {
+      judgement.addViolation(
+          Reason.integrity("step", "You have agreed to this already.")
+              .withRemedy("It counts once as many members have agreed as its rule asks."));
+    }
+    checkPreconditions();
+  }
+
+  private Reason notAMember() {
+    String who = bodies().map(Owner::said).findFirst().orElse("");
+    return who.isEmpty()
+        ? Reason.integrity(
+                "act", "“" + standing.step().name() + "” is not for several to agree to like this.")
+            .withRemedy("Whoever it is for records it.")
+        : Reason.authority("Only members of " + who + " agree to this.")
+            .withRemedy("Ask " + who + " to say it.");
+  }
+
+  /** Returns the bodies that may perform the act. */
+  private Stream<Owner.OfBody> bodies() {
+    Stream<Owner> owners =
+        switch (it.act()) {
+          case ENDORSE ->
+              standing.step() instanceof Step.Endorsement endorsement
+                  ? Stream.of(endorsement.owner())
+                  : Stream.empty();
+          case EXTEND ->
+              standing.step().limits().stream()
+                  .filter(limit -> limit.rule().id().value().equals(it.to()))
+                  .flatMap(limit -> limit.extension().stream())
+                  .flatMap(TimeLimit.Extension::chain)
+                  .flatMap(extension -> extension.by().stream());
+          case SETTLE ->
+              standing.escalationPosition().isPresent()
+                  ? standing.takenBy(context.assessment().facts()).stream()
+                  : Stream.empty();
+        };
+    return owners.filter(Owner.OfBody.class::isInstance).map(Owner.OfBody.class::cast);
+  }
+
+  private void checkPreconditions() {
+    Optional<JournalEvent> event = it.said();
+    if (event.isEmpty()) {
+      judgement.addViolation(Reason.input("until", "Give the day up to which there is more time."));
+    } else if (event.get() instanceof EndorsementGiven endorsement) {
+      EndorsementValidator.checkPreconditions(endorsement, standing, context, judgement);
+    } else if (event.get() instanceof Extended extended) {
+      ExtensionValidator.checkPreconditions(extended, standing, context, caseFile, judgement);
+    } else {
+      new SettlementValidator((DisagreementSettled) event.get(), standing, context, judgement)
+          .checkPreconditions(caseFile);
+    }
+  }
+
+  private boolean hasAgreed() {
+    long since =
+        switch (it.act()) {
+          case ENDORSE -> since(standing, context);
+          case EXTEND -> lastExtended(it.review(), it.step(), it.to(), caseFile);
+          case SETTLE -> standing.escalationPosition().map(EscalationPosition::place).orElse(0L);
+        };
+    return Optional.ofNullable(
+            MemberConsensusValidator.latestAgreements(it, since, context, caseFile)
+                .get(context.proposal().by().person()))
+        .filter(before -> MemberConsensusValidator.isSame(before, it))
+        .isPresent();
+  }
+
+  /**
+   * Returns the sequence number since which an answer has been required. Earlier agreements were
+   * about something else.
+   */
+  static long since(StepStatus standing, CaseContext context) {
+    long decided =
+        standing.step() instanceof Step.Endorsement endorsement
+            ? context.assessment().all().stream()
+                .filter(review -> review.steps().contains(standing))
+                .flatMap(review -> review.step(endorsement.of()).stream())
+                .flatMap(decision -> decision.place().stream())
+                .findFirst()
+                .orElse(0L)
+            : 0L;
+    return Math.max(decided, standing.place().orElse(0L));
+  }
+
+  /** Returns the sequence number of the last extension under this rule, or 0 if there is none. */
+  static long lastExtended(String review, String step, String rule, CaseFile caseFile) {
+    return caseFile.journal().stream()
+        .filter(
+            entry ->
+                entry.effective()
+                    && entry.what() instanceof Extended extended
+                    && extended.review().equals(review)
+                    && extended.step().equals(step)
+                    && extended.rule().equals(rule))
+        .mapToLong(entry -> entry.place())
+        .max()
+        .orElse(0L);
+  }
+
+  /** Counts the extensions granted under the same rule. */
+  static int extensionCount(Extended extended, CaseFile caseFile) {
+    return (int)
+        KnownEntry.upTo(Instant.MAX, caseFile.journal()).stream()
+            .filter(KnownEntry::isActive)
+            .filter(
+                known ->
+                    known.what() instanceof Extended otherExtended
+                        && otherExtended.review().equals(extended.review())
+                        && otherExtended.step().equals(extended.step())
+                        && otherExtended.rule().equals(extended.rule()))
+            .count();
+  }
+}

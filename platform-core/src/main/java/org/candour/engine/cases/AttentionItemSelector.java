@@ -1,0 +1,71 @@
+package org.candour.engine.cases;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.engine.progress.Assessment.Attention;
+import org.candour.engine.progress.Assessment.WorkListItem;
+import org.candour.engine.progress.CaseJournalIndex;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.journal.JournalEvent.ReviewOpened;
+
+/**
+ * Selects the findings to bring to the attention of users who may not be viewing the case: a
+ * referral that started no review, and a decision that would now be invalid. Any other entry
+ * without effect leaves its step outstanding, so it is already on the work list.
+ */
+record AttentionItemSelector(CaseJournalIndex record) {
+  private static final String REFER_ANEW =
+      "Open the review in this case with what was missing. If the case was opened by mistake, close"
+          + " it as that.";
+
+  /** Returns the findings, except those about referrals that have since been made again. */
+  List<Attention> unresolved(List<Attention> findings) {
+    return findings.stream()
+        .filter(
+            attention -> !(isIneffectiveReferral(attention) && referredSince(attention.place())))
+        .map(
+            attention ->
+                isIneffectiveReferral(attention)
+                    ? new Attention(attention.place(), attention.reason().withRemedy(REFER_ANEW))
+                    : attention)
+        .toList();
+  }
+
+  /** Returns the items needing attention, at most one for each entry. */
+  List<WorkListItem> all(List<Attention> findings) {
+    Map<Long, WorkListItem> all = new LinkedHashMap<>();
+    for (Attention attention : findings) {
+      entry(attention.place())
+          .flatMap(known -> of(attention, known))
+          .ifPresent(workListItem -> all.putIfAbsent(workListItem.place(), workListItem));
+    }
+    return List.copyOf(all.values());
+  }
+
+  private Optional<WorkListItem> of(Attention attention, KnownEntry known) {
+    return known.entry().effective() || isIneffectiveReferral(attention)
+        ? Optional.of(
+            new WorkListItem(
+                attention.place(),
+                known.entry().stamp().recorded(),
+                !known.entry().effective(),
+                attention.reason().rule()))
+        : Optional.empty();
+  }
+
+  private boolean isIneffectiveReferral(Attention attention) {
+    return entry(attention.place())
+        .filter(known -> !known.entry().effective() && known.what() instanceof ReviewOpened)
+        .isPresent();
+  }
+
+  private boolean referredSince(long place) {
+    return record.reviews().stream().anyMatch(review -> review.opening().place() > place);
+  }
+
+  private Optional<KnownEntry> entry(long place) {
+    return record.all().stream().filter(known -> known.place() == place).findFirst();
+  }
+}

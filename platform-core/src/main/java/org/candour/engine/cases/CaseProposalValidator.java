@@ -1,0 +1,133 @@
+package org.candour.engine.cases;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.criteria.Value;
+import org.candour.engine.moving.PreMigrationView;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.ReviewJournalIndex;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.EntryFactory;
+import org.candour.engine.ruling.EventTimeRule;
+import org.candour.engine.ruling.FactsAnswered;
+import org.candour.engine.ruling.OverrideContext;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.Ruling;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.framework.Framework;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.FileAttached;
+import org.candour.rule.Reason;
+import org.candour.time.LondonTime;
+
+/**
+ * Validates a proposal for a case one event at a time, each against the state produced by the
+ * events before it.
+ *
+ * @param assessed the assessment before the first event, if already available
+ */
+public record CaseProposalValidator(
+    CaseFile caseFile, Proposal proposal, Optional<Assessment> assessed) {
+
+  public Ruling validate() {
+    List<Reason> refused = new ArrayList<>(EventTimeRule.check(proposal));
+    CaseFile current = caseFile;
+    List<JournalEntry> entries = new ArrayList<>();
+    Authority authority =
+        Authority.at(proposal.now(), caseFile.frameworks(), caseFile.appointments());
+    OverrideContext asking = OverrideContext.of(proposal, authority);
+    for (JournalEvent event : proposal.what()) {
+      CaseFile then = asThen(current, event);
+      Assessment now =
+          entries.isEmpty() && then.equals(caseFile) ? initialAssessment() : assess(then);
+      Optional<Framework> framework = framework(now, event);
+      if (framework.isEmpty()) {
+        refused.add(noFramework());
+        break;
+      }
+      ValidationResult judgement = new ValidationResult();
+      Map<String, Value> answered = FactsAnswered.in(event, framework.get());
+      Assessment knowing = now.withFacts(answered);
+      CaseContext context = new CaseContext(knowing, framework.get(), authority, proposal);
+      CaseEventValidator.validate(event, context, then, judgement);
+      CaseEventValidator.checkNotInFuture(answered, context, judgement);
+      EventOrderValidator.validate(event, context, then, judgement);
+      refused.addAll(judgement.refusals(asking));
+      JournalEntry entry =
+          new EntryFactory(proposal, asking, framework.get(), caseFile.calendar())
+              .entry(caseFile.subject(), current.journal(), event, judgement);
+      entries.add(entry);
+      current = current.plus(entry);
+    }
+    return refused.isEmpty()
+        ? new Ruling.Admitted(entries)
+        : new Ruling.Refused(refused.stream().distinct().toList());
+  }
+
+  /**
+   * An event in a review is validated against the version that the review used when it occurred.
+   */
+  private CaseFile asThen(CaseFile current, JournalEvent event) {
+    return ReviewJournalIndex.reviewOf(event).isPresent()
+        ? PreMigrationView.of(current, proposal.happened())
+        : current;
+  }
+
+  /** Reuses the supplied assessment if it is for the same instant. */
+  private Assessment initialAssessment() {
+    return assessed
+        .filter(
+            assessment ->
+                assessment.knownAt().equals(proposal.now())
+                    && assessment.about().equals(proposal.now()))
+        .orElseGet(() -> assess(caseFile));
+  }
+
+  private Assessment assess(CaseFile current) {
+    return new CaseAssessor(current, proposal.now(), proposal.now()).assess();
+  }
+
+  private Optional<Framework> currentFramework() {
+    return caseFile.frameworks().on(LondonTime.dayOf(proposal.now()));
+  }
+
+  private static Reason noFramework() {
+    return Reason.integrity(
+            "happened", "No version of this partnership's framework was in force on that day.")
+        .withRemedy(
+            "Check the date. If it is right, the partnership has to publish the framework that was"
+                + " in force then.");
+  }
+
+  /**
+   * Selects the framework version for an event. A review uses its own version, a correction uses
+   * the version of the entry it corrects, and access events use today's version whatever their
+   * date. All other events use the version in force on their date.
+   */
+  private Optional<Framework> framework(Assessment now, JournalEvent event) {
+    if (event instanceof Corrected corrected) {
+      return caseFile.journal().stream()
+          .filter(e -> e.place() == corrected.place())
+          .findFirst()
+          .flatMap(e -> caseFile.frameworks().version(e.stamp().framework()))
+          .or(() -> caseFile.frameworks().on(proposal.happened().day()));
+    }
+    if (CaseAccessValidator.handles(event)) {
+      return currentFramework();
+    }
+    return ReviewJournalIndex.reviewOf(event)
+        .or(
+            () ->
+                event instanceof FileAttached fileAttached
+                    ? fileAttached.review()
+                    : Optional.empty())
+        .flatMap(now::review)
+        .flatMap(r -> caseFile.frameworks().version(r.version()))
+        .or(() -> caseFile.frameworks().on(proposal.happened().day()));
+  }
+}

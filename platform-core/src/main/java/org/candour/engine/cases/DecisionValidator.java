@@ -1,0 +1,241 @@
+package org.candour.engine.cases;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.DecisionOptions;
+import org.candour.engine.progress.EscalationPosition;
+import org.candour.engine.progress.ReviewJournalIndex;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.engine.sitting.BodyDecisionValidator;
+import org.candour.engine.sitting.ChairRules;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.DecisionMade;
+import org.candour.journal.ReviewStepKey;
+import org.candour.journal.Sitting;
+import org.candour.pathway.DecisionOption;
+import org.candour.pathway.EscalationPath;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Validates a decision: who takes it, whether they are quorate and in agreement, and the answers
+ * that must accompany it.
+ */
+final class DecisionValidator {
+  private DecisionValidator() {}
+
+  static void validate(
+      DecisionMade decisionMade,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    context
+        .review(decisionMade.review(), judgement)
+        .flatMap(r -> context.step(r, decisionMade.step(), Step.Decision.class, judgement))
+        .ifPresent(standing -> validate(decisionMade, standing, context, caseFile, judgement));
+  }
+
+  private static void validate(
+      DecisionMade decisionMade,
+      StepStatus standing,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    Step.Decision step = (Step.Decision) standing.step();
+    requireOpen(step, standing, context, judgement);
+    context.checkTiming(standing, judgement);
+    context.checkNotBlocked(decisionMade.review(), standing, decisionMade.option(), judgement);
+    validateOption(decisionMade.option(), step, context, judgement);
+    ReferralValidator.AnswerSetValidator.validate(
+        step.asks(),
+        decisionMade.option(),
+        decisionMade.answers(),
+        context.assessment().facts(),
+        judgement);
+    decisionMade
+        .adopts()
+        .ifPresent(
+            place ->
+                validateAdoption(place, decisionMade, decisionMade.option(), caseFile, judgement));
+    if (step.owner() instanceof Owner.OfBody body) {
+      atMeeting(decisionMade.sitting(), step, body, Optional.empty(), context, judgement);
+    } else {
+      judgement.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
+    }
+    recordTestResults(decisionMade.review(), context, judgement);
+    ScrutinyValidator.beforeDeciding(context, caseFile, judgement);
+  }
+
+  /** Stores the result of each of the review's criteria tests with the decision. */
+  static void recordTestResults(String review, CaseContext context, ValidationResult judgement) {
+    context
+        .assessment()
+        .review(review)
+        .ifPresent(
+            r -> r.tests().forEach(t -> judgement.recordFinding(t.test().rule(), t.finding())));
+  }
+
+  /** Checks that the body may act at this meeting and that the caller may record it. */
+  static void atMeeting(
+      Optional<Sitting> at,
+      Step step,
+      Owner.OfBody body,
+      Optional<EscalationPosition> level,
+      CaseContext context,
+      ValidationResult judgement) {
+    new BodyDecisionValidator(
+            context.framework(),
+            context.assessment().facts(),
+            context.happened().day(),
+            step,
+            body,
+            level,
+            judgement)
+        .validate(at);
+    at.ifPresent(sitting -> mayRecord(sitting, body, context, judgement));
+  }
+
+  /**
+   * A body's act at a meeting is recorded by the business unit or by a member who was seated there.
+   */
+  static void mayRecord(
+      Sitting sitting, Owner.OfBody body, CaseContext context, ValidationResult judgement) {
+    boolean present =
+        sitting.present().stream()
+            .anyMatch(a -> a.as().seated() && a.person().equals(context.proposal().by().person()));
+    if (!present && !context.isBusinessUnit()) {
+      judgement.addViolation(
+          Reason.authority(
+                  "A decision of "
+                      + body.name()
+                      + " is recorded by the business unit or by a member who was there.")
+              .withRemedy("Ask the business unit to record it."));
+    } else if (!context.isBusinessUnit() && !chairs(sitting, body, context)) {
+      judgement.waits(
+          "Recorded by a member. It counts once whoever chaired the meeting, or the business unit,"
+              + " has confirmed it.");
+    }
+  }
+
+  /** Returns whether the caller chaired the meeting in accordance with the framework. */
+  private static boolean chairs(Sitting sitting, Owner.OfBody body, CaseContext context) {
+    PersonId person = context.proposal().by().person();
+    return sitting.chair().equals(Optional.of(person))
+        && Optional.ofNullable(context.framework().bodies().get(body.body()))
+            .map(
+                constitution ->
+                    ChairRules.of(
+                        constitution,
+                        sitting,
+                        context.assessment().facts(),
+                        context.happened().day(),
+                        context.framework().register()))
+            .filter(rules -> rules.isSet() && rules.eligibleChairs(sitting).contains(person))
+            .isPresent();
+  }
+
+  /**
+   * Checks that the decision is open. It can be retaken only if an endorser sent it back or a
+   * correction showed it to be invalid. A decision settled by escalation then returns to that
+   * level.
+   */
+  static void requireOpen(
+      Step.Decision step, StepStatus standing, CaseContext context, ValidationResult judgement) {
+    if (standing.state() == State.MET && !context.needsReconsidering(standing)) {
+      judgement.addViolation(alreadyDecided(standing));
+    } else if (standing.state() != State.WITH_LADDER && standing.escalationPosition().isPresent()) {
+      String who = escalationOwnerName(standing, context);
+      judgement.addViolation(
+          escalatedReason(
+              step,
+              context,
+              "The disagreement on “" + step.name() + "” was settled by " + who + ".",
+              "Ask " + who + " to look at it again."));
+    }
+    if (standing.state() == State.WITH_LADDER) {
+      String who = escalationOwnerName(standing, context);
+      judgement.addViolation(
+          escalatedReason(
+              step,
+              context,
+              "Those who decide “" + step.name() + "” disagreed, so it now lies with " + who + ".",
+              "Record how " + who + " settled it."));
+    }
+  }
+
+  static Reason alreadyDecided(StepStatus standing) {
+    return Reason.integrity(
+            "step",
+            "“"
+                + standing.step().name()
+                + "” has already been decided: "
+                + standing.outcomeLabel().orElse("")
+                + ".")
+        .withRemedy("If what was recorded is wrong, correct that entry.");
+  }
+
+  private static String escalationOwnerName(StepStatus standing, CaseContext context) {
+    return standing
+        .takenBy(context.assessment().facts())
+        .map(Owner::name)
+        .orElse("those the framework names");
+  }
+
+  private static Reason escalatedReason(
+      Step.Decision step, CaseContext context, String says, String remedy) {
+    Optional<EscalationPath> ladder = step.ladder().map(context.framework().ladders()::get);
+    return Reason.of(ladder.map(EscalationPath::rule).orElse(step.rule()), "step", says)
+        .withRemedy(remedy);
+  }
+
+  static void validateOption(
+      String option, Step.Decision step, CaseContext context, ValidationResult judgement) {
+    Optional<DecisionOption> choice = step.option(option);
+    if (choice.isEmpty()) {
+      List<String> labels = step.options().stream().map(DecisionOption::label).toList();
+      judgement.addViolation(
+          Reason.input(
+                  "option",
+                  "“"
+                      + step.name()
+                      + "” has no such option. Choose one of: "
+                      + String.join(", ", labels)
+                      + ".")
+              .withRule(step.rule()));
+    } else {
+      judgement.addViolation(
+          new DecisionOptions(context.assessment().facts()).unavailableReason(step, choice.get()));
+    }
+  }
+
+  /** Only a report without effect can be adopted, and only for the same step and option. */
+  static void validateAdoption(
+      long place,
+      JournalEvent event,
+      String option,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    boolean fits =
+        caseFile.journal().stream()
+            .filter(e -> e.place() == place && !e.effective())
+            .map(JournalEntry::what)
+            .anyMatch(
+                w ->
+                    w.getClass() == event.getClass()
+                        && ReviewStepKey.from(w).equals(ReviewStepKey.from(event))
+                        && ReviewJournalIndex.outcomeOf(w).equals(Optional.of(option)));
+    if (!fits) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "adopts",
+                  "There is no report without effect of this same decision at that place.")
+              .withRemedy("Choose the report that is to be adopted, or record a new decision."));
+    }
+  }
+}

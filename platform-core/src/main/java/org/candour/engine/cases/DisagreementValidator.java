@@ -1,0 +1,178 @@
+package org.candour.engine.cases;
+
+import java.util.Optional;
+import org.candour.criteria.Facts;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.EscalationPosition;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEvent.DisagreementEscalated;
+import org.candour.journal.JournalEvent.DisagreementRaised;
+import org.candour.journal.JournalEvent.DisagreementSettled;
+import org.candour.pathway.EscalationPath;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.rule.Enforcement;
+import org.candour.rule.Reason;
+
+/**
+ * Validates disagreements. A disagreement follows the framework's escalation path, and only the
+ * level it has reached can settle it.
+ */
+final class DisagreementValidator {
+  private DisagreementValidator() {}
+
+  static void raised(
+      DisagreementRaised disagreementRaised, CaseContext context, ValidationResult judgement) {
+    context
+        .review(disagreementRaised.review(), judgement)
+        .flatMap(r -> context.step(r, disagreementRaised.step(), Step.Decision.class, judgement))
+        .ifPresent(standing -> raised(standing, context, judgement));
+  }
+
+  private static void raised(StepStatus standing, CaseContext context, ValidationResult judgement) {
+    Step.Decision step = (Step.Decision) standing.step();
+    if (step.ladder().isEmpty()) {
+      judgement.addViolation(
+          Reason.of(
+                  step.rule(),
+                  "step",
+                  "Where a disagreement on “"
+                      + step.name()
+                      + "” goes is not set by this framework.")
+              .withRemedy("Record how the partners dealt with it in the decision's reasons."));
+    }
+    if (standing.state() == State.WITH_LADDER) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "step", "A disagreement on “" + step.name() + "” has already been recorded.")
+              .withRemedy("Record how it was settled."));
+    } else if (standing.state() == State.NOT_ASKED && !standing.waitsFor().isEmpty()) {
+      judgement.addViolation(standing.waitsFor());
+    } else if (!mayDisagree(standing, context)) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "step", "“" + step.name() + "” is not open, so there is nothing to disagree on.")
+              .withRemedy("Look at what the review waits for."));
+    }
+    // One dissenter is enough, so any member may record it without a meeting.
+    if (!context.isBusinessUnit() && !context.holds(step.owner())) {
+      judgement.addViolation(
+          Reason.authority(
+                  "A disagreement is recorded by "
+                      + step.owner().name()
+                      + " or by the business unit.")
+              .withRemedy("Ask the business unit to record it."));
+    }
+  }
+
+  private static boolean mayDisagree(StepStatus standing, CaseContext context) {
+    return standing.escalationPosition().isEmpty()
+        && (standing.state() == State.OPEN
+            || standing.state() == State.RETURNED
+            || context.needsReconsidering(standing));
+  }
+
+  static void settled(
+      DisagreementSettled disagreementSettled,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    context
+        .review(disagreementSettled.review(), judgement)
+        .flatMap(r -> context.step(r, disagreementSettled.step(), Step.Decision.class, judgement))
+        .ifPresent(
+            standing ->
+                new SettlementValidator(disagreementSettled, standing, context, judgement)
+                    .validate(caseFile));
+  }
+
+  /** Builds the refusal for settling or escalating before a disagreement has been recorded. */
+  static Reason notReached(Step.Decision step, Optional<EscalationPath> ladder, String what) {
+    return Reason.of(
+            ladder.map(EscalationPath::rule).orElse(step.rule()),
+            "step",
+            "No disagreement on “"
+                + step.name()
+                + "” has been recorded, so there is nothing to "
+                + what
+                + ".")
+        .withRemedy(
+            "The question goes to "
+                + step.owner().name()
+                + " first. Record their disagreement before it goes up.");
+  }
+
+  /**
+   * Builds the refusal for when the owner of the current escalation level cannot be determined.
+   *
+   * @param number the level reached
+   * @param what the start of the sentence, such as "Who settles"
+   */
+  static Reason levelOwnerUnknown(
+      EscalationPath ladder, int number, Facts facts, String what, Step step) {
+    String question = what + " “" + step.name() + "” in this case ";
+    if (ladder.from(number, facts).isEmpty()) {
+      return Reason.of(ladder.rule(), question + "is not set by this framework.")
+          .withRemedy("Check the facts that say what kind of case this is.");
+    }
+    return Reason.of(ladder.rule(), question + "cannot be told from what is known.")
+        .withRemedy(
+            "Record in the facts of the case whether this is so: "
+                + String.join("; ", ladder.missingFacts(number, facts))
+                + ".");
+  }
+
+  /** Builds the refusal for a meeting acting on a matter that is with a post holder. */
+  static Reason notAtMeeting(EscalationPath ladder, Step step, Owner owner) {
+    return Reason.of(
+            ladder.rule().at(Enforcement.REFUSE),
+            "meeting",
+            "“" + step.name() + "” is with " + owner.name() + ", not with this meeting.")
+        .withRemedy("Leave it to " + owner.name() + ".");
+  }
+
+  /** A level cannot act on a disagreement before it arrives there. The same day is allowed. */
+  static void checkNotBeforeEscalation(
+      EscalationPosition at, Step step, CaseContext context, ValidationResult judgement) {
+    if (context.happened().day().isBefore(at.since().day())) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "happened",
+                  "The disagreement on “"
+                      + step.name()
+                      + "” came up on "
+                      + at.since().words()
+                      + ". You gave "
+                      + context.happened().words()
+                      + ".")
+              .withRemedy("Check the date. If the other date is wrong, correct that first."));
+    }
+  }
+
+  static void escalated(
+      DisagreementEscalated disagreementEscalated,
+      CaseContext context,
+      ValidationResult judgement) {
+    context
+        .review(disagreementEscalated.review(), judgement)
+        .flatMap(r -> context.step(r, disagreementEscalated.step(), Step.Decision.class, judgement))
+        .ifPresent(
+            standing ->
+                standing
+                    .ladder()
+                    .filter(at -> standing.state() == State.WITH_LADDER)
+                    .ifPresentOrElse(
+                        at ->
+                            new EscalationValidator(
+                                    disagreementEscalated, standing, at, context, judgement)
+                                .validate(),
+                        () -> judgement.addViolation(nothingToEscalate(standing, context))));
+  }
+
+  private static Reason nothingToEscalate(StepStatus standing, CaseContext context) {
+    Step.Decision step = (Step.Decision) standing.step();
+    return notReached(step, step.ladder().map(context.framework().ladders()::get), "take up");
+  }
+}

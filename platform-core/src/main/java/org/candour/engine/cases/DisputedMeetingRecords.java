@@ -1,0 +1,74 @@
+package org.candour.engine.cases;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.engine.progress.Assessment.Attention;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.journal.JournalEvent.RecordAnswered;
+import org.candour.journal.JournalEvent.RecordAnswered.Answer;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Finds meeting records that are in doubt: awaiting confirmation, or disputed by a recorded
+ * attendee. The findings name no one.
+ */
+record DisputedMeetingRecords(List<KnownEntry> all) {
+  Stream<Attention> all(Predicate<KnownEntry> doneSince) {
+    return all.stream()
+        .filter(known -> known.what().basedOnSitting().isPresent() && !known.withdrawn())
+        .flatMap(
+            known ->
+                Stream.concat(
+                        known.awaitsConfirmation()
+                            ? Stream.of(awaitingConfirmation())
+                            : Stream.empty(),
+                        objections(known))
+                    .filter(reason -> !known.awaitsConfirmation() || !doneSince.test(known))
+                    .map(reason -> new Attention(known.place(), reason)));
+  }
+
+  private static Reason awaitingConfirmation() {
+    return Reason.integrity(
+            "entry",
+            "A member recorded this of a meeting. It counts once whoever chaired the meeting, or"
+                + " the business unit, has confirmed it.")
+        .withRemedy("Confirm it, or record what was decided.");
+  }
+
+  /** Builds the reasons from each attendee's latest response. */
+  private Stream<Reason> objections(KnownEntry known) {
+    Map<PersonId, Answer> last = new HashMap<>();
+    all.stream()
+        .filter(KnownEntry::isActive)
+        .forEach(
+            k -> {
+              if (k.what() instanceof RecordAnswered recordAnswered
+                  && recordAnswered.place() == known.place()) {
+                last.put(k.entry().stamp().by().person(), recordAnswered.answer());
+              }
+            });
+    return Stream.of(Answer.NOT_THERE, Answer.VOTED_OTHERWISE)
+        .flatMap(answer -> reason(answer, last.values().stream().filter(answer::equals).count()));
+  }
+
+  private static Stream<Reason> reason(Answer answer, long people) {
+    if (people == 0) {
+      return Stream.empty();
+    }
+    String who = people == 1 ? "One person who is" : people + " people who are";
+    String says =
+        who
+            + " recorded as having been at this meeting "
+            + (people == 1 ? "says" : "say")
+            + (answer == Answer.NOT_THERE
+                ? " that they were not there."
+                : " that they voted otherwise.");
+    return Stream.of(
+        Reason.integrity("entry", says)
+            .withRemedy("Ask them, and correct who was there or what was decided."));
+  }
+}

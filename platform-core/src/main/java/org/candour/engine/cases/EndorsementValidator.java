@@ -1,0 +1,177 @@
+package org.candour.engine.cases;
+
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEvent.Agreed;
+import org.candour.journal.JournalEvent.EndorsementGiven;
+import org.candour.pathway.EndorsementOutcome;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+
+/**
+ * Validates an endorsement: there must be a decision to endorse, and the caller must be its
+ * endorser.
+ */
+final class EndorsementValidator {
+  private EndorsementValidator() {}
+
+  static void validate(
+      EndorsementGiven endorsementGiven,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    context
+        .review(endorsementGiven.review(), judgement)
+        .flatMap(r -> context.step(r, endorsementGiven.step(), Step.Endorsement.class, judgement))
+        .ifPresent(
+            standing -> {
+              checkPreconditions(endorsementGiven, standing, context, judgement);
+              checkEndorser(endorsementGiven, standing, context, caseFile, judgement);
+            });
+  }
+
+  /** An answer given in time may still be reported after the deadline. */
+  private static boolean answeredAlready(StepStatus standing, CaseContext context) {
+    boolean inTime =
+        standing
+            .answering()
+            .silence()
+            .map(silent -> context.happened().start().isBefore(silent.since()))
+            .orElse(false);
+    return (standing.state() == State.MET || standing.state() == State.RETURNED)
+        && !inTime
+        && !context.needsReconsidering(standing);
+  }
+
+  private static Reason alreadyAnsweredReason(StepStatus standing) {
+    return standing
+        .answering()
+        .silence()
+        .map(
+            silent ->
+                silent
+                    .why()
+                    .withRemedy(
+                        "If it was answered in time, record that as a report with the day it was"
+                            + " answered."))
+        .orElseGet(() -> explicitlyAnsweredReason(standing));
+  }
+
+  private static Reason explicitlyAnsweredReason(StepStatus standing) {
+    return Reason.integrity(
+            "step",
+            "“"
+                + standing.step().name()
+                + "” has already been answered: "
+                + standing.outcomeLabel().orElse("")
+                + ".")
+        .withRemedy(
+            standing.state() == State.RETURNED
+                ? "It can be answered again once there is a new decision."
+                : "If what was recorded is wrong, correct that entry.");
+  }
+
+  /** Builds the refusal for sending a decision back more often than allowed. */
+  static Reason sendBackLimitReached(Step.Endorsement step, EndorsementOutcome outcome) {
+    return Reason.of(
+            step.rule(),
+            "outcome",
+            "“"
+                + outcome.label()
+                + "” would send the decision back again, and “"
+                + step.name()
+                + "” has done so as often as it may.")
+        .withRemedy("Choose another answer.");
+  }
+
+  /** Checks that this answer can be given now, regardless of who gives it. */
+  static void checkPreconditions(
+      EndorsementGiven endorsementGiven,
+      StepStatus standing,
+      CaseContext context,
+      ValidationResult judgement) {
+    Step.Endorsement step = (Step.Endorsement) standing.step();
+    if (answeredAlready(standing, context)) {
+      judgement.addViolation(alreadyAnsweredReason(standing));
+    }
+    context.checkTiming(standing, judgement);
+    context.checkNotBlocked(
+        endorsementGiven.review(), standing, endorsementGiven.outcome(), judgement);
+    if (step.outcome(endorsementGiven.outcome()).isEmpty()) {
+      String options =
+          step.outcomes().stream().map(EndorsementOutcome::label).collect(Collectors.joining(", "));
+      judgement.addViolation(
+          Reason.input("outcome", "Choose one of: " + options + ".").withRule(step.rule()));
+    }
+    step.outcome(endorsementGiven.outcome())
+        .filter(outcome -> outcome.effect() == EndorsementOutcome.Effect.RETURNS)
+        .filter(outcome -> step.returnLimitReached(standing.answering().sentBack()))
+        .ifPresent(outcome -> judgement.addViolation(sendBackLimitReached(step, outcome)));
+    step.outcome(endorsementGiven.outcome())
+        .flatMap(EndorsementOutcome::instead)
+        .ifPresent(
+            option ->
+                validateSubstitution(option, endorsementGiven.review(), step, context, judgement));
+    ReferralValidator.AnswerSetValidator.validate(
+        step.asks(),
+        endorsementGiven.outcome(),
+        endorsementGiven.answers(),
+        context.assessment().facts(),
+        judgement);
+  }
+
+  /** An endorser cannot substitute an option that could not have been decided in this case. */
+  private static void validateSubstitution(
+      String option,
+      String review,
+      Step.Endorsement step,
+      CaseContext context,
+      ValidationResult judgement) {
+    context
+        .assessment()
+        .review(review)
+        .flatMap(reviewStatus -> reviewStatus.step(step.of()))
+        .ifPresent(
+            decision -> {
+              context.checkNotBlocked(review, decision, option, judgement);
+              DecisionValidator.validateOption(
+                  option, (Step.Decision) decision.step(), context, judgement);
+            });
+  }
+
+  private static void checkEndorser(
+      EndorsementGiven endorsementGiven,
+      StepStatus standing,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    Step step = standing.step();
+    if (!(step.owner() instanceof Owner.OfBody body)) {
+      judgement.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
+    } else if (endorsementGiven.sitting().isPresent()) {
+      DecisionValidator.atMeeting(
+          endorsementGiven.sitting(), step, body, Optional.empty(), context, judgement);
+    } else {
+      context.checkJointAct(
+          body,
+          step,
+          judgement,
+          () ->
+              new MemberConsensusValidator(
+                  context,
+                  body,
+                  Optional.empty(),
+                  MemberConsensusValidator.to(
+                      Agreed.to(endorsementGiven),
+                      AgreementValidator.since(standing, context),
+                      context,
+                      caseFile),
+                  step.rule()));
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package org.candour.engine.cases;
+
+import java.util.Optional;
+import org.candour.criteria.Facts;
+import org.candour.engine.progress.EscalationPosition;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.engine.sitting.BodyDecisionValidator;
+import org.candour.journal.JournalEvent.DisagreementEscalated;
+import org.candour.pathway.EscalationPath;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+
+/**
+ * Validates the escalation of a disagreement. It can go only to the next level, and is escalated by
+ * its current owner or, once that level's time has expired, by those who raised it. A body
+ * escalates at a meeting, never through a single member.
+ */
+record EscalationValidator(
+    DisagreementEscalated it,
+    StepStatus standing,
+    EscalationPosition at,
+    CaseContext context,
+    ValidationResult judgement) {
+
+  void validate() {
+    Facts facts = context.assessment().facts();
+    Optional<Owner> owner = at.settles(facts);
+    Optional<EscalationPath.ReachedLevel> next = at.next(facts);
+    if (owner.isEmpty()) {
+      judgement.addViolation(
+          DisagreementValidator.levelOwnerUnknown(
+              at.ladder(), at.from(), facts, "Who settles", standing.step()));
+    } else if (next.isEmpty()) {
+      judgement.addViolation(finalLevelReason(owner.get()));
+    } else {
+      DisagreementValidator.checkNotBeforeEscalation(at, standing.step(), context, judgement);
+      checkTargetLevel(next.get(), it.rung());
+      checkEscalator(owner.get());
+    }
+  }
+
+  private String name() {
+    return standing.step().name();
+  }
+
+  private Reason finalLevelReason(Owner owner) {
+    return Reason.of(
+            at.ladder().rule(),
+            "rung",
+            "“"
+                + name()
+                + "” is with "
+                + owner.name()
+                + ", the last to settle it. It goes no further.")
+        .withRemedy("Record how " + owner.name() + " settled it.");
+  }
+
+  private void checkTargetLevel(EscalationPath.ReachedLevel next, int level) {
+    if (next.owner().isEmpty()) {
+      judgement.addViolation(
+          DisagreementValidator.levelOwnerUnknown(
+              at.ladder(),
+              next.number(),
+              context.assessment().facts(),
+              "Who next settles",
+              standing.step()));
+    } else if (level < next.number()) {
+      judgement.addViolation(
+          Reason.integrity("rung", "“" + name() + "” has already come to that rung or past it.")
+              .withRemedy("Look at who has it now."));
+    } else if (level > next.number()) {
+      String to = next.owner().get().name();
+      judgement.addViolation(
+          Reason.of(
+                  at.ladder().rule(),
+                  "rung",
+                  "“" + name() + "” goes to " + to + " next, and no rung is skipped.")
+              .withRemedy("Let it go up to " + to + " first."));
+    }
+  }
+
+  private void checkEscalator(Owner owner) {
+    if (it.sitting().isEmpty()) {
+      judgement.addViolation(checkAuthority(owner));
+    } else if (owner instanceof Owner.OfBody body) {
+      new BodyDecisionValidator(
+              context.framework(),
+              context.assessment().facts(),
+              context.happened().day(),
+              (Step.Decision) standing.step(),
+              body,
+              Optional.of(at),
+              judgement)
+          .validateEscalation(it.sitting().get());
+      DecisionValidator.mayRecord(it.sitting().get(), body, context, judgement);
+    } else {
+      judgement.addViolation(
+          DisagreementValidator.notAtMeeting(at.ladder(), standing.step(), owner));
+    }
+  }
+
+  /** The business unit may report an escalation that the current owner has already made. */
+  private Optional<Reason> checkAuthority(Owner owner) {
+    boolean body = owner instanceof Owner.OfBody;
+    if (!body && (context.holds(owner) || (context.isBusinessUnit() && context.reported()))) {
+      return Optional.empty();
+    }
+    if (context.isBusinessUnit() || context.holds(standing.step().owner())) {
+      return standing
+          .escalationDeadline()
+          .filter(this::stillHasTime)
+          .map(due -> tooSoon(due, owner));
+    }
+    return Optional.of(
+        body && context.holds(owner) ? meetingRequired(owner) : notAuthorised(owner));
+  }
+
+  private Reason meetingRequired(Owner owner) {
+    return Reason.authority(
+            "“" + name() + "” is with " + owner.said() + ", which lets it go up at a meeting.")
+        .withRule(at.ladder().rule())
+        .withRemedy(
+            "Record on the item of a meeting of " + owner.said() + " that there is no agreement.");
+  }
+
+  private Reason notAuthorised(Owner owner) {
+    return Reason.authority(
+            "“"
+                + name()
+                + "” is taken up by "
+                + owner.said()
+                + " or by those who disagree. Nothing that you hold here lets you do it.")
+        .withRule(at.ladder().rule())
+        .withRemedy("Ask " + owner.said() + " to let it go up.");
+  }
+
+  private boolean stillHasTime(StepDeadline due) {
+    return due.dueBefore().map(context.happened().start()::isBefore).orElse(false);
+  }
+
+  private Reason tooSoon(StepDeadline due, Owner owner) {
+    return Reason.of(
+            at.ladder().rule(),
+            "rung",
+            owner.name() + " still has time to settle “" + name() + "”. " + due.says())
+        .withRemedy("Wait until then, or ask " + owner.name() + " to let it go up.");
+  }
+}

@@ -1,0 +1,237 @@
+package org.candour.engine.cases;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.DayPlanned;
+import org.candour.journal.JournalEvent.DecisionMade;
+import org.candour.journal.JournalEvent.DisagreementSettled;
+import org.candour.journal.JournalEvent.EndorsementGiven;
+import org.candour.journal.JournalEvent.Extended;
+import org.candour.journal.JournalEvent.SittingPlanned;
+import org.candour.journal.JournalEvent.StepDone;
+import org.candour.journal.ReviewStepKey;
+import org.candour.pathway.DeadlineAnchor;
+import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard.After;
+import org.candour.pathway.TimeLimit;
+import org.candour.pathway.TimeLimitShape;
+import org.candour.rule.Reason;
+import org.candour.time.EventTime;
+import org.candour.time.OnDate;
+
+/**
+ * Validates that no event is dated before its prerequisites: the referral, the steps it follows and
+ * the decision it answers. A duty that can arise before the referral, such as a notice counted from
+ * first awareness, has no prerequisite.
+ */
+record EventOrderValidator(ReviewStatus review) {
+
+  static void validate(
+      JournalEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    FactDateOrderValidator.validate(event, context, caseFile, judgement);
+    if (event instanceof Corrected corrected) {
+      corrected(corrected, context, caseFile, judgement);
+    } else if (!(event instanceof Extended)) {
+      ReviewStepKey.from(event)
+          .flatMap(of -> in(context, of))
+          .ifPresent(
+              at ->
+                  judgement.addViolation(
+                      at.order().tooEarly(at.step().step(), day(event, context), "happened")));
+    }
+  }
+
+  private record StepInReview(EventOrderValidator order, StepStatus step) {}
+
+  private static Optional<StepInReview> in(CaseContext context, ReviewStepKey of) {
+    return context
+        .assessment()
+        .review(of.review())
+        .flatMap(r -> r.step(of.step()).map(s -> new StepInReview(new EventOrderValidator(r), s)));
+  }
+
+  /**
+   * A plan is compared by date only: a meeting that starts at nine may decide a matter received at
+   * ten.
+   */
+  private static EventTime day(JournalEvent event, CaseContext context) {
+    if (event instanceof SittingPlanned sittingPlanned) {
+      return new OnDate(sittingPlanned.on().day());
+    }
+    return event instanceof DayPlanned dayPlanned ? dayPlanned.on() : context.happened();
+  }
+
+  /**
+   * A corrected time must be neither before the entry's prerequisites nor after the steps that
+   * depend on it.
+   */
+  private static void corrected(
+      Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    Optional<EventTime> when =
+        Optional.ofNullable(corrected.answers().get(Corrected.HAPPENED)).flatMap(v -> v.moment());
+    Optional<JournalEvent> what =
+        KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
+            .filter(k -> k.place() == corrected.place() && k.isActive())
+            .map(KnownEntry::what)
+            .findFirst();
+    if (!corrected.field().equals(Corrected.HAPPENED) || when.isEmpty() || what.isEmpty()) {
+      return;
+    }
+    if (what.get() instanceof JournalEvent.ReviewOpened opened) {
+      Assessment now = context.assessment();
+      boolean first = now.reviews().stream().findFirst().equals(now.review(opened.review()));
+      Stream.concat(
+              now.review(opened.review()).stream(), first ? now.itself().stream() : Stream.empty())
+          .forEach(
+              r -> judgement.addViolation(new EventOrderValidator(r).referralAfter(when.get())));
+    } else if (!(what.get() instanceof Extended)) {
+      ReviewStepKey.from(what.get())
+          .flatMap(of -> in(context, of))
+          .ifPresent(
+              at -> {
+                judgement.addViolation(
+                    at.order().tooEarly(at.step().step(), when.get(), Corrected.HAPPENED));
+                judgement.addViolation(
+                    at.order().tooLate(at.step(), corrected.place(), when.get()));
+                if (completesStep(what.get())) {
+                  new StepTimingValidator(context.framework(), at.step(), judgement)
+                      .checkCorrected(when.get());
+                }
+              });
+    }
+  }
+
+  /**
+   * Returns whether the event completes its step. Plans and disagreements can be recorded on any
+   * day.
+   */
+  private static boolean completesStep(JournalEvent event) {
+    return event instanceof StepDone
+        || event instanceof DecisionMade
+        || event instanceof EndorsementGiven
+        || event instanceof DisagreementSettled;
+  }
+
+  /** A named event and its time. */
+  private record Event(String name, EventTime when) {}
+
+  private List<Reason> tooEarly(Step step, EventTime when, String field) {
+    return prerequisites(step)
+        .filter(event -> when.last().isBefore(event.when().start()))
+        .limit(1)
+        .map(
+            event ->
+                Reason.integrity(
+                        field,
+                        "“"
+                            + step.name()
+                            + "” cannot be before "
+                            + event.name()
+                            + ", which was on "
+                            + event.when().words()
+                            + ". You gave "
+                            + when.words()
+                            + ".")
+                    .withRemedy("Check the date. If the other date is wrong, correct that first."))
+        .toList();
+  }
+
+  private Stream<Event> prerequisites(Step step) {
+    List<Event> events = new ArrayList<>();
+    if (dependsOnReferral(step)) {
+      events.add(new Event("the referral", review.opened()));
+    }
+    before(step)
+        .flatMap(id -> review.step(id).stream())
+        .filter(s -> s.state() == StepStatus.State.MET)
+        .forEach(s -> s.met().ifPresent(m -> events.add(new Event(quoted(s), m))));
+    step.guard().either().stream()
+        .flatMap(after -> review.step(after.step()).stream())
+        .filter(s -> s.state() == StepStatus.State.MET)
+        .flatMap(s -> s.met().map(m -> new Event(quoted(s), m)).stream())
+        .min(Comparator.comparing(event -> event.when().start()))
+        .ifPresent(events::add);
+    return events.stream();
+  }
+
+  private static String quoted(StepStatus step) {
+    return "“" + step.step().name() + "”";
+  }
+
+  /** Returns the steps that a step follows, and the decision that an endorsement answers. */
+  private static Stream<String> before(Step step) {
+    Stream<String> after = step.guard().after().stream().map(After::step);
+    return step instanceof Step.Endorsement endorsement
+        ? Stream.concat(after, Stream.of(endorsement.of()))
+        : after;
+  }
+
+  private static boolean dependsOnReferral(Step step) {
+    List<DeadlineAnchor> anchors =
+        step.limits().stream()
+            .map(TimeLimit::shape)
+            .map(TimeLimitShape::anchors)
+            .flatMap(List::stream)
+            .flatMap(DeadlineAnchor::parts)
+            .toList();
+    return !(step instanceof Step.Obligation)
+        || before(step).findAny().isPresent()
+        || !step.guard().either().isEmpty()
+        || (!anchors.isEmpty()
+            && anchors.stream().allMatch(DeadlineAnchor.Referral.class::isInstance));
+  }
+
+  private List<Reason> referralAfter(EventTime when) {
+    return later(
+        "The referral",
+        when,
+        review.steps().stream().filter(s -> dependsOnReferral(s.step())).toList());
+  }
+
+  /**
+   * Only the entry that currently completes a step has dependants; earlier entries for that step do
+   * not.
+   */
+  private List<Reason> tooLate(StepStatus step, long place, EventTime when) {
+    return step.place().filter(sequenceNumber -> sequenceNumber == place).isEmpty()
+        ? List.of()
+        : later(
+            quoted(step),
+            when,
+            review.steps().stream()
+                .filter(s -> before(s.step()).anyMatch(step.step().id()::equals))
+                .toList());
+  }
+
+  private static List<Reason> later(String what, EventTime when, List<StepStatus> dependants) {
+    return dependants.stream()
+        .filter(s -> s.state() == StepStatus.State.MET)
+        .filter(s -> s.met().map(m -> m.last().isBefore(when.start())).orElse(false))
+        .limit(1)
+        .map(
+            s ->
+                Reason.integrity(
+                        Corrected.HAPPENED,
+                        what
+                            + " cannot be after "
+                            + quoted(s)
+                            + ", which rests on it and was on "
+                            + s.met().map(EventTime::words).orElse("")
+                            + ". You gave "
+                            + when.words()
+                            + ".")
+                    .withRemedy("Check the date. If the other date is wrong, correct that first."))
+        .toList();
+  }
+}

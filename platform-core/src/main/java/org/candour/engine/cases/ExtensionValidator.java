@@ -1,0 +1,353 @@
+package org.candour.engine.cases;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEvent.Agreed;
+import org.candour.journal.JournalEvent.Extended;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.pathway.TimeLimit;
+import org.candour.pathway.TimeLimitShape;
+import org.candour.rule.Enforcement;
+import org.candour.rule.Reason;
+import org.candour.time.DeadlineCalculation;
+import org.candour.time.LondonTime;
+
+/**
+ * Validates a deadline extension: the limit must be extendable, the caller authorised, the new date
+ * later and a reason given.
+ */
+final class ExtensionValidator {
+  private ExtensionValidator() {}
+
+  static void validate(
+      Extended extended, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    context
+        .review(extended.review(), judgement)
+        .flatMap(r -> context.step(r, extended.step(), Step.class, judgement))
+        .ifPresent(
+            standing -> {
+              if (checkPreconditions(extended, standing, context, caseFile, judgement)) {
+                checkGrantor(extended, standing, context, caseFile, judgement);
+              }
+            });
+  }
+
+  /** Checks that an extension of this length is allowed, regardless of who grants it. */
+  static boolean checkPreconditions(
+      Extended extended,
+      StepStatus standing,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    Optional<TimeLimit> limit = limit(extended, standing);
+    if (limit.isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "rule", "“" + standing.step().name() + "” has no time limit of that rule.")
+              .withRemedy("Choose one of its time limits."));
+      return false;
+    }
+    requireRunning(standing, judgement);
+    if (!(limit.get().shape() instanceof TimeLimitShape.SetByCase)) {
+      requireLaterDate(extended, standing, judgement);
+    }
+    Optional<Reason> past = checkNotPast(extended, context);
+    judgement.addViolation(past);
+    if (blank(extended.answers().get("reason"))) {
+      judgement.addViolation(
+          Reason.input("reason", "Give the reason for the new date.").withRule(limit.get().rule()));
+    }
+    Optional<TimeLimit.Extension> extension = limit.get().extension();
+    if (extension.isEmpty()) {
+      judgement.addViolation(notExtendable(limit.get(), standing));
+      return false;
+    }
+    int given = AgreementValidator.extensionCount(extended, caseFile);
+    Optional<Reason> against =
+        checkNotExpired(extended, extension.get(), standing, context)
+            .or(() -> usedUp(extension.get(), given, standing))
+            .or(
+                () ->
+                    sufficientExtensions(extended, extension.get(), given, standing).isEmpty()
+                        ? Optional.of(
+                            tooFar(
+                                extension.get(), standing, originalCalculation(extended, standing)))
+                        : Optional.empty());
+    judgement.addViolation(against);
+    return against.isEmpty() && past.isEmpty();
+  }
+
+  private static Optional<TimeLimit> limit(Extended extended, StepStatus standing) {
+    return standing.step().limits().stream()
+        .filter(l -> l.rule().id().value().equals(extended.rule()))
+        .findFirst();
+  }
+
+  /** An expired deadline cannot be extended, because that would turn late into on time. */
+  private static Optional<Reason> checkNotExpired(
+      Extended extended, TimeLimit.Extension extension, StepStatus standing, CaseContext context) {
+    return standing.due().stream()
+        .filter(d -> !d.target() && d.rule().id().value().equals(extended.rule()))
+        .filter(
+            d ->
+                d.dueBefore()
+                    .filter(before -> !context.happened().start().isBefore(before))
+                    .isPresent())
+        .flatMap(d -> d.day().stream())
+        .findFirst()
+        .map(
+            day ->
+                Reason.of(
+                        extension.rule().at(Enforcement.REFUSE),
+                        "until",
+                        "The time for “"
+                            + standing.step().name()
+                            + "” was over on "
+                            + LondonTime.format(day)
+                            + ". More can only be given before that.")
+                    .withRemedy(
+                        "Carry on: it is recorded and marked late. If more time was given before"
+                            + " then, the business unit records that as a report with that day."));
+  }
+
+  /** The new date must not already have passed when the extension was granted. */
+  private static Optional<Reason> checkNotPast(Extended extended, CaseContext context) {
+    return extended.until().isBefore(context.happened().day())
+        ? Optional.of(
+            Reason.integrity(
+                    "until",
+                    LondonTime.format(extended.until())
+                        + " had passed by "
+                        + context.happened().words()
+                        + ".")
+                .withRemedy("Give a day that was still to come."))
+        : Optional.empty();
+  }
+
+  /** A completed step cannot be extended, because that would silently turn late into on time. */
+  private static void requireRunning(StepStatus standing, ValidationResult judgement) {
+    boolean done =
+        standing.state() == State.MET
+            || (standing.state() == State.RETURNED && standing.step() instanceof Step.Endorsement);
+    if (done) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "step",
+                  "“"
+                      + standing.step().name()
+                      + "” has already been recorded, so its date no longer changes.")
+              .withRemedy("If what was recorded is wrong, correct that entry."));
+    } else if (standing.state() == State.NOT_ASKED && !standing.waitsFor().isEmpty()) {
+      judgement.addViolation(standing.waitsFor());
+    } else if (standing.state() == State.NOT_ASKED) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "step", "“" + standing.step().name() + "” is not asked for in this case.")
+              .withRemedy("If a fact it turns on is wrong, correct that fact first."));
+    }
+  }
+
+  private static boolean blank(@org.jspecify.annotations.Nullable Value value) {
+    return value == null || (value.open() instanceof Value.Text text && text.text().isBlank());
+  }
+
+  /**
+   * Extending a fixed limit is always refused, even if missing the limit would only trigger a
+   * reminder.
+   */
+  private static Reason notExtendable(TimeLimit limit, StepStatus standing) {
+    return Reason.of(
+            limit.rule().at(Enforcement.REFUSE),
+            "rule",
+            "The time limit of “" + standing.step().name() + "” cannot be extended.")
+        .withRemedy("If it will be missed, carry on: it is recorded and marked late.");
+  }
+
+  private static Optional<DeadlineCalculation> originalCalculation(
+      Extended extended, StepStatus standing) {
+    return standing.due().stream()
+        .filter(
+            d -> !isCompanionTarget(d, standing) && d.rule().id().value().equals(extended.rule()))
+        .flatMap(d -> d.reckoning().stream())
+        .findFirst();
+  }
+
+  /** Refuses an extension once the allowed number has been granted. */
+  private static Optional<Reason> usedUp(
+      TimeLimit.Extension extension, int given, StepStatus standing) {
+    return extension.after(given).findAny().isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            Reason.of(
+                    extension
+                        .chain()
+                        .reduce((a, b) -> b)
+                        .orElseThrow()
+                        .rule()
+                        .at(Enforcement.REFUSE),
+                    "until",
+                    "“"
+                        + standing.step().name()
+                        + "” has been given more time "
+                        + (given == 1 ? "once" : given == 2 ? "twice" : given + " times")
+                        + ", which is as often as it may be.")
+                .withRemedy("If it will be missed, carry on: it is recorded and marked late."));
+  }
+
+  private static List<TimeLimit.Extension> sufficientExtensions(
+      Extended extended, TimeLimit.Extension extension, int given, StepStatus standing) {
+    Optional<DeadlineCalculation> first = originalCalculation(extended, standing);
+    return extension.after(given).filter(e -> reaches(e, first, extended.until())).toList();
+  }
+
+  /**
+   * Checks that the caller may grant this much time, or that enough members have agreed in a body
+   * that may.
+   */
+  private static void checkGrantor(
+      Extended extended,
+      StepStatus standing,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    TimeLimit.Extension all = limit(extended, standing).flatMap(TimeLimit::extension).orElseThrow();
+    int given = AgreementValidator.extensionCount(extended, caseFile);
+    List<TimeLimit.Extension> enough = sufficientExtensions(extended, all, given, standing);
+    List<Owner> owners = enough.stream().flatMap(e -> e.by().stream()).toList();
+    Optional<Owner.OfBody> body =
+        owners.stream()
+            .filter(Owner.OfBody.class::isInstance)
+            .map(Owner.OfBody.class::cast)
+            .filter(ofBody -> context.isBusinessUnit() || context.holds(ofBody))
+            .findFirst();
+    boolean alone = owners.stream().anyMatch(o -> !(o instanceof Owner.OfBody) && context.holds(o));
+    boolean reportedByBusinessUnit = context.isBusinessUnit() && context.reported();
+    if (alone || (reportedByBusinessUnit && body.isEmpty())) {
+      return;
+    }
+    if (body.isEmpty()
+        || (context.isBusinessUnit() && !reportedByBusinessUnit && !context.holds(body.get()))) {
+      authority(all.after(given).toList(), enough, originalCalculation(extended, standing), context)
+          .ifPresent(judgement::addViolation);
+      return;
+    }
+    context.checkJointAct(
+        body.get(),
+        standing.step(),
+        judgement,
+        () ->
+            new MemberConsensusValidator(
+                context,
+                body.get(),
+                Optional.empty(),
+                MemberConsensusValidator.to(
+                    Agreed.to(extended),
+                    AgreementValidator.lastExtended(
+                        extended.review(), extended.step(), extended.rule(), caseFile),
+                    context,
+                    caseFile),
+                enough.get(0).rule()));
+  }
+
+  /**
+   * The maximum is counted from the original due date, however many extensions have been granted.
+   */
+  private static boolean reaches(
+      TimeLimit.Extension extension, Optional<DeadlineCalculation> first, LocalDate until) {
+    return extension.upTo().isEmpty()
+        || first.map(f -> !until.isAfter(f.extendedBy(extension.upTo().get()).day())).orElse(false);
+  }
+
+  private static Reason tooFar(
+      TimeLimit.Extension extension, StepStatus standing, Optional<DeadlineCalculation> first) {
+    TimeLimit.Extension most = extension.chain().reduce((a, b) -> b).orElseThrow();
+    String says =
+        first
+            .map(
+                f ->
+                    "“"
+                        + standing.step().name()
+                        + "” cannot be extended so far. Nobody may give more than "
+                        + upTo(most, f)
+                        + ".")
+            .orElse(
+                "“" + standing.step().name() + "” has no date yet, so there is nothing to extend.");
+    return Reason.of(most.rule().at(Enforcement.REFUSE), "until", says)
+        .withRemedy(
+            first.isPresent()
+                ? "Choose an earlier day. If it will be missed, carry on: it is recorded and marked"
+                    + " late."
+                : "Record first what its date is counted from.");
+  }
+
+  private static Optional<Reason> authority(
+      List<TimeLimit.Extension> all,
+      List<TimeLimit.Extension> enough,
+      Optional<DeadlineCalculation> first,
+      CaseContext context) {
+    String who = enough.stream().map(TimeLimit.Extension::who).collect(Collectors.joining(" or "));
+    boolean mayGrantLess = all.stream().flatMap(e -> e.by().stream()).anyMatch(context::holds);
+    String says =
+        mayGrantLess
+            ? "This is more time than you may give. Only " + who + " may extend it so far."
+            : "Only " + who + " may extend this.";
+    String most =
+        all.stream()
+            .filter(e -> mayGrantLess && e.by().stream().anyMatch(context::holds))
+            .flatMap(e -> first.map(f -> " You may give " + upTo(e, f) + ".").stream())
+            .collect(Collectors.joining());
+    return Optional.of(
+        Reason.authority(says + most)
+            .withRule(enough.get(0).rule())
+            .withRemedy(
+                "Ask "
+                    + who
+                    + ". If they have already agreed to it, the business unit can record that as a"
+                    + " report."));
+  }
+
+  private static String upTo(TimeLimit.Extension extension, DeadlineCalculation first) {
+    return extension
+        .upTo()
+        .map(
+            most ->
+                most.words()
+                    + " in all, until "
+                    + first.extendedBy(most).date()
+                    + ": it was first due on "
+                    + first.date())
+        .orElse("any time");
+  }
+
+  /** Returns whether this is a target date that accompanies a limit under the same rule. */
+  private static boolean isCompanionTarget(StepDeadline due, StepStatus standing) {
+    return due.target()
+        && standing.step().limits().stream()
+            .anyMatch(l -> l.rule().equals(due.rule()) && !l.target());
+  }
+
+  private static void requireLaterDate(
+      Extended extended, StepStatus standing, ValidationResult judgement) {
+    standing.due().stream()
+        .filter(
+            d -> !isCompanionTarget(d, standing) && d.rule().id().value().equals(extended.rule()))
+        .flatMap(d -> d.day().stream())
+        .filter(day -> !extended.until().isAfter(day))
+        .findFirst()
+        .ifPresent(
+            day ->
+                judgement.addViolation(
+                    Reason.input(
+                        "until",
+                        "The new day has to be later than " + LondonTime.format(day) + ".")));
+  }
+}

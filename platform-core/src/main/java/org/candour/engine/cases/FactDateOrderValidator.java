@@ -1,0 +1,103 @@
+package org.candour.engine.cases;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.criteria.Criterion;
+import org.candour.criteria.Criterion.AgeAt;
+import org.candour.criteria.Facts;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.ruling.FactsAnswered;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.form.DateOrderConstraint;
+import org.candour.framework.Framework;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.FactsRecorded;
+import org.candour.pathway.WeightedCriterion;
+import org.candour.rule.Reason;
+
+/**
+ * Validates that the dates in a case's facts are consistent with each other, for example that death
+ * does not precede birth.
+ */
+public final class FactDateOrderValidator {
+  private FactDateOrderValidator() {}
+
+  /** Returns the ordering constraints that a framework places on its date facts. */
+  public static Stream<DateOrderConstraint> constraintsOf(Framework framework) {
+    return DateOrderConstraint.of(framework.facts(), ages(framework));
+  }
+
+  private static Stream<AgeAt> ages(Framework framework) {
+    return framework.pathways().stream()
+        .flatMap(
+            type ->
+                Stream.concat(
+                    type.onlyWhen().stream(),
+                    type.tests().stream().map(WeightedCriterion::criterion)))
+        .flatMap(Criterion::ages);
+  }
+
+  static void validate(
+      JournalEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    Map<String, Value> newFacts = factsSetBy(event, context, caseFile);
+    if (newFacts.isEmpty()) {
+      return;
+    }
+    Map<String, Value> all = new HashMap<>(context.assessment().facts().values());
+    all.putAll(newFacts);
+    Facts facts = new Facts(all);
+    constraintsOf(context.framework())
+        .filter(order -> newFacts.keySet().stream().anyMatch(order::involves))
+        .filter(order -> order.isViolatedBy(facts))
+        .forEach(order -> reportViolation(order, newFacts.keySet(), judgement));
+  }
+
+  private static void reportViolation(
+      DateOrderConstraint order, Set<String> newFactIds, ValidationResult judgement) {
+    if (order.certain()) {
+      String field =
+          newFactIds.contains(order.later().id()) ? order.later().id() : order.earlier().id();
+      judgement.addViolation(
+          Reason.integrity(field, order.message())
+              .withRemedy(
+                  "Check both dates. Of one that is not certain, give the month and year, or the"
+                      + " year."));
+    } else {
+      judgement.note(Optional.empty(), order.message() + " Check both dates.");
+    }
+  }
+
+  /**
+   * Returns the facts that the event records, or corrects where the corrected entry still supplies
+   * the current value.
+   */
+  private static Map<String, Value> factsSetBy(
+      JournalEvent event, CaseContext context, CaseFile caseFile) {
+    if (event instanceof Corrected corrected) {
+      return corrected.answers().containsKey(corrected.field())
+              && correctsCurrentValue(corrected, context, caseFile)
+          ? Map.of(corrected.field(), corrected.answers().get(corrected.field()))
+          : Map.of();
+    }
+    return event instanceof FactsRecorded
+        ? event.answers()
+        : FactsAnswered.in(event, context.framework());
+  }
+
+  private static boolean correctsCurrentValue(
+      Corrected corrected, CaseContext context, CaseFile caseFile) {
+    return context.framework().facts().containsKey(corrected.field())
+        && KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
+            .filter(known -> known.isActive() && !(known.what() instanceof Corrected))
+            .filter(known -> known.what().answers().containsKey(corrected.field()))
+            .reduce((earlier, later) -> later)
+            .filter(last -> last.place() == corrected.place())
+            .isPresent();
+  }
+}

@@ -1,0 +1,93 @@
+package org.candour.engine.cases;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.engine.involved.AccessManagementRights;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.AccessAsked;
+import org.candour.journal.JournalEvent.AccessEnded;
+import org.candour.journal.JournalEvent.AccessGiven;
+import org.candour.journal.JournalEvent.AccessRefused;
+import org.candour.journal.JournalEvent.AnswerAgreed;
+import org.candour.pathway.Owner;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Validates a body's joint decision on an access request, which needs as many members to agree as
+ * its rule requires.
+ */
+record JointAccessDecisionValidator(
+    AnswerAgreed answer, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+
+  /** Validates one member's agreement. */
+  void validateAgreement(AccessManagementRights keeper) {
+    PersonId by = context.proposal().by().person();
+    if (by.equals(answer.person())) {
+      judgement.addViolation(Reason.authority("Nobody answers their own request."));
+    } else if (keeper.jointBody().isEmpty()) {
+      judgement.addViolation(
+          Reason.authority("Only members of a body that answers requests agree to an answer.")
+              .withRemedy("If you answer requests yourself, answer this one."));
+    } else if (context.reported()) {
+      judgement.addViolation(
+          Reason.integrity("basis", "Every member agrees for their own part, here and now."));
+    } else if (Optional.ofNullable(latestAgreements().get(by)).filter(answer::isSame).isPresent()) {
+      judgement.addViolation(
+          Reason.integrity("person", "You have agreed to this already.")
+              .withRemedy("It counts once as many members have agreed as the rule asks."));
+    }
+  }
+
+  /** Checks that enough members have agreed. */
+  void requireEnoughAgreed(Owner.OfBody body) {
+    context
+        .framework()
+        .access()
+        .rule()
+        .ifPresent(
+            rule ->
+                new MemberConsensusValidator(
+                        context,
+                        body,
+                        Optional.empty(),
+                        latestAgreements().entrySet().stream()
+                            .filter(agreement -> answer.isSame(agreement.getValue()))
+                            .map(Map.Entry::getKey)
+                            .collect(Collectors.toSet()),
+                        rule)
+                    .validate(judgement));
+  }
+
+  /** Returns each member's latest agreement since the request or the last decision on it. */
+  private Map<PersonId, AnswerAgreed> latestAgreements() {
+    Map<PersonId, AnswerAgreed> last = new HashMap<>();
+    List<KnownEntry> known =
+        KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
+            .filter(KnownEntry::isActive)
+            .toList();
+    for (KnownEntry entry : known) {
+      if (entry.what() instanceof AnswerAgreed answerAgreed
+          && answerAgreed.person().equals(answer.person())) {
+        last.put(entry.entry().stamp().by().person(), answerAgreed);
+      } else if (resetsAgreements(entry.what())) {
+        last.clear();
+      }
+    }
+    return last;
+  }
+
+  private boolean resetsAgreements(JournalEvent event) {
+    PersonId person = answer.person();
+    return (event instanceof AccessAsked asked && asked.person().equals(person))
+        || (event instanceof AccessGiven given && given.person().equals(person))
+        || (event instanceof AccessRefused refused && refused.person().equals(person))
+        || (event instanceof AccessEnded ended && ended.person().equals(person));
+  }
+}

@@ -1,0 +1,133 @@
+package org.candour.engine.cases;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.engine.sitting.BodyDecisionValidator;
+import org.candour.engine.sitting.CorrectedSitting;
+import org.candour.journal.JournalEvent.RecordAnswered;
+import org.candour.journal.JournalEvent.RecordAnswered.Answer;
+import org.candour.journal.ReviewStepKey;
+import org.candour.journal.Sitting;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Validates a response to the record of a meeting, which must come from a recorded attendee. An
+ * entry recorded by a member is confirmed by that meeting's chair or by the business unit, never by
+ * its own author.
+ */
+record MeetingRecordResponseValidator(
+    RecordAnswered it, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+  void validate() {
+    List<KnownEntry> known = KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal());
+    Optional<KnownEntry> entry =
+        known.stream().filter(k -> k.place() == it.place() && !k.withdrawn()).findFirst();
+    Optional<Sitting> sitting = entry.flatMap(k -> k.what().basedOnSitting());
+    if (context.reported()) {
+      judgement.addViolation(Reason.integrity("basis", "Everybody says this for themself."));
+    }
+    if (sitting.isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("place", "There is no such entry of a meeting in this case.")
+              .withRemedy("Choose one that rests on a meeting."));
+    } else if (it.answer() == Answer.CONFIRMED) {
+      validateConfirmation(entry.get(), sitting.get(), known);
+    } else {
+      validateAttendeeResponse(sitting.get(), known);
+    }
+  }
+
+  private PersonId person() {
+    return context.proposal().by().person();
+  }
+
+  private void validateAttendeeResponse(Sitting sitting, List<KnownEntry> known) {
+    if (sitting.present().stream().noneMatch(attendee -> attendee.person().equals(person()))) {
+      judgement.addViolation(
+          Reason.authority("You are not recorded as having been at that meeting.")
+              .withRemedy("If you were there, ask the business unit to correct who was."));
+    }
+    if (previousResponse(known).filter(before -> before == it.answer()).isPresent()) {
+      judgement.addViolation(Reason.integrity("answer", "You have said so already."));
+    }
+  }
+
+  private Optional<Answer> previousResponse(List<KnownEntry> known) {
+    return known.stream()
+        .filter(k -> k.isActive() && k.entry().stamp().by().person().equals(person()))
+        .filter(
+            k ->
+                k.what() instanceof RecordAnswered recordAnswered
+                    && recordAnswered.place() == it.place())
+        .map(k -> ((RecordAnswered) k.what()).answer())
+        .reduce((a, b) -> b);
+  }
+
+  private void validateConfirmation(KnownEntry entry, Sitting sitting, List<KnownEntry> known) {
+    boolean own = entry.entry().stamp().by().person().equals(person());
+    if (own || !(context.isBusinessUnit() || sitting.chair().equals(Optional.of(person())))) {
+      judgement.addViolation(
+          Reason.authority(
+                  own
+                      ? "You recorded this yourself, so somebody else has to confirm it."
+                      : "This is confirmed by whoever chaired the meeting, or by the business"
+                          + " unit.")
+              .withRemedy("Ask whoever chaired the meeting, or the business unit."));
+    }
+    if (!entry.awaitsConfirmation()) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "place",
+                  entry.hasEffect()
+                      ? "This counts already."
+                      : "A rule was not kept, so this cannot be confirmed.")
+              .withRemedy("Look at the case as it is now."));
+    } else {
+      if (ScrutinyValidator.countUnanswered(known) > 0) {
+        judgement.note(
+            Optional.empty(),
+            "A challenge of the scrutineer had not been answered when this was confirmed.");
+      }
+      stillOpen(entry);
+      stillValid(entry, CorrectedSitting.of(entry, sitting, known));
+    }
+  }
+
+  private Optional<StepStatus> step(KnownEntry entry) {
+    return ReviewStepKey.from(entry.what())
+        .flatMap(of -> context.assessment().review(of.review()).flatMap(r -> r.step(of.step())));
+  }
+
+  /** The step may have been decided differently in the meantime. */
+  private void stillOpen(KnownEntry entry) {
+    step(entry)
+        .filter(step -> step.state() == StepStatus.State.MET)
+        .filter(step -> step.place().filter(place -> place > entry.place()).isPresent())
+        .ifPresent(step -> judgement.addViolation(DecisionValidator.alreadyDecided(step)));
+  }
+
+  /** The attendance may have been corrected since. */
+  private void stillValid(KnownEntry entry, Sitting sitting) {
+    step(entry)
+        .filter(step -> step.step() instanceof Step.Decision)
+        .ifPresent(
+            step ->
+                OpenFindings.body(step, entry, context.assessment().facts())
+                    .ifPresent(
+                        body ->
+                            new BodyDecisionValidator(
+                                    context.framework(),
+                                    context.assessment().facts(),
+                                    entry.happened().day(),
+                                    step.step(),
+                                    body,
+                                    step.escalationPosition(),
+                                    judgement)
+                                .validate(Optional.of(sitting))));
+  }
+}

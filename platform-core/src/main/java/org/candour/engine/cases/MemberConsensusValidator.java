@@ -1,0 +1,194 @@
+package org.candour.engine.cases;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.body.Attendee;
+import org.candour.body.MeetingMode;
+import org.candour.body.SeatResolver;
+import org.candour.body.appointment.Appointments;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.engine.sitting.QuorumRules;
+import org.candour.framework.Constitution;
+import org.candour.journal.JournalEvent.Agreed;
+import org.candour.journal.Sitting;
+import org.candour.pathway.Owner;
+import org.candour.quorum.QuorumVerdict;
+import org.candour.quorum.vote.Ballot;
+import org.candour.quorum.vote.Poll;
+import org.candour.quorum.vote.Vote;
+import org.candour.quorum.vote.VoteVerdict;
+import org.candour.rule.Enforcement;
+import org.candour.rule.Reason;
+import org.candour.rule.Rule;
+import org.candour.rule.Sentence;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Validates that a body's members have individually agreed to something outside a meeting. They are
+ * treated as if everyone who agreed were present and had voted in favour, with no chair.
+ *
+ * @param members the members who agreed
+ * @param rule the rule that assigns the matter to the body
+ */
+record MemberConsensusValidator(
+    CaseContext context,
+    Owner.OfBody body,
+    Optional<String> business,
+    Set<PersonId> members,
+    Rule rule) {
+  void validate(ValidationResult judgement) {
+    Constitution whole = context.framework().bodies().get(body.body());
+    if (whole == null) {
+      return;
+    }
+    Constitution constitution = whole.on(business);
+    Sitting sitting = notionalSitting(constitution);
+    QuorumRules.QuorumResult quorum =
+        new QuorumRules(constitution).evaluate(sitting, context.assessment().facts());
+    if (quorum.verdict().state() == QuorumVerdict.State.NOT_QUORATE) {
+      judgement.addViolation(
+          of(constitution.quorumRule(), notEnough() + " " + quorum.verdict().says()));
+    } else if (quorum.verdict().state() == QuorumVerdict.State.NOT_SET
+        && !allFilledSeatsAgreed(sitting)) {
+      judgement.addViolation(
+          of(
+              Optional.empty(),
+              notEnough()
+                  + " How many members are enough is not set by this framework, so all have to"
+                  + " agree."));
+    } else {
+      checkVotes(constitution, sitting, judgement);
+    }
+  }
+
+  private void checkVotes(Constitution constitution, Sitting sitting, ValidationResult judgement) {
+    VoteVerdict votes =
+        constitution
+            .voting()
+            .evaluate(
+                new Poll(
+                    constitution.body().seatsFor(context.assessment().facts()),
+                    sitting.present(),
+                    sitting.votes(),
+                    Optional.empty(),
+                    business,
+                    context.assessment().facts()));
+    if (votes.state() == VoteVerdict.State.NOT_CARRIED) {
+      judgement.addViolation(of(constitution.votingRule(), notEnough() + " " + votes.says()));
+    } else {
+      List<String> seats = sitting.present().stream().map(Attendee::shownAs).distinct().toList();
+      judgement.note(
+          Optional.of(rule),
+          "Agreed without a meeting, each for their part: " + Sentence.and(seats));
+    }
+  }
+
+  private String notEnough() {
+    return "This is for " + body.said() + " to say, and not enough of its members have agreed.";
+  }
+
+  /** Always refuses, whatever the rule's enforcement level: one member cannot act for a body. */
+  private Reason of(Optional<Rule> foundRule, String says) {
+    return Reason.of(foundRule.orElse(rule).at(Enforcement.REFUSE), "attendance", says)
+        .withRemedy(
+            "Each member agrees for their own part, or the body meets. If it has agreed already,"
+                + " the business unit records that as a report.");
+  }
+
+  /** Returns whether every filled seat has agreed. */
+  private static boolean allFilledSeatsAgreed(Sitting sitting) {
+    Set<Optional<String>> seats =
+        sitting.present().stream().map(Attendee::seat).collect(Collectors.toSet());
+    return !seats.isEmpty()
+        && sitting.filled().entrySet().stream()
+            .filter(seat -> seat.getValue() > 0)
+            .allMatch(seat -> seats.contains(Optional.of(seat.getKey())));
+  }
+
+  /** Builds a notional sitting of the members who agreed, in the seats they hold for this case. */
+  private Sitting notionalSitting(Constitution constitution) {
+    LocalDate day = context.authority().day();
+    Appointments held = context.authority().held();
+    SeatResolver seating =
+        new SeatResolver(context.framework().register(), constitution.body(), held);
+    List<Attendee> present = new ArrayList<>();
+    for (PersonId person : members) {
+      seating
+          .of(person, "This person", day, context.assessment().facts())
+          .offers()
+          .forEach(
+              offer ->
+                  present.add(
+                      offer.toAttendee(
+                          held.postsOf(person, day),
+                          MeetingMode.IN_ROOM,
+                          offer.seat().name(),
+                          context.framework().register())));
+    }
+    List<Vote> votes =
+        present.stream()
+            .map(attendee -> new Vote(attendee.person(), attendee.seat().orElse(""), Ballot.AYE))
+            .toList();
+    return new Sitting(
+        body.body(),
+        "",
+        "",
+        0,
+        "",
+        Optional.empty(),
+        present,
+        votes,
+        0,
+        seating.filled(day, context.assessment().facts()),
+        Set.of());
+  }
+
+  /**
+   * Returns the members whose latest agreement matches this one.
+   *
+   * @param since only agreements after this sequence number count
+   */
+  static Set<PersonId> to(Agreed what, long since, CaseContext context, CaseFile caseFile) {
+    return latestAgreements(what, since, context, caseFile).entrySet().stream()
+        .filter(agreement -> isSame(agreement.getValue(), what))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns each member's latest agreement on the matter, so that a member who changed their mind
+   * counts once.
+   */
+  static Map<PersonId, Agreed> latestAgreements(
+      Agreed asked, long since, CaseContext context, CaseFile caseFile) {
+    Map<PersonId, Agreed> last = new HashMap<>();
+    KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
+        .filter(known -> known.isActive() && known.place() > since)
+        .forEach(
+            known -> {
+              if (known.what() instanceof Agreed agreed && isAbout(agreed, asked)) {
+                last.put(known.entry().stamp().by().person(), agreed);
+              }
+            });
+    return last;
+  }
+
+  private static boolean isAbout(Agreed agreed, Agreed other) {
+    return agreed.review().equals(other.review())
+        && agreed.step().equals(other.step())
+        && agreed.act() == other.act()
+        && (agreed.act() != Agreed.Act.EXTEND || agreed.to().equals(other.to()));
+  }
+
+  static boolean isSame(Agreed agreed, Agreed other) {
+    return agreed.withAnswers(other.answers()).equals(other);
+  }
+}

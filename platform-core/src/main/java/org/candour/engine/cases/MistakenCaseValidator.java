@@ -1,0 +1,109 @@
+package org.candour.engine.cases;
+
+import java.util.Map;
+import java.util.Optional;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.AttendanceCorrected;
+import org.candour.journal.JournalEvent.CaseSetAside;
+import org.candour.journal.JournalEvent.ChallengeAnswered;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.OfRecord;
+import org.candour.journal.JournalEvent.ScrutinyNoted;
+import org.candour.journal.JournalEvent.ValuesErased;
+import org.candour.pathway.Step;
+import org.candour.rule.Enforcement;
+import org.candour.rule.Reason;
+import org.candour.rule.Rule;
+import org.candour.time.EventTime;
+
+/**
+ * Validates closing a case that was opened by mistake, and restricts what can be done in it
+ * afterwards. The closure is reversed by withdrawing its entry.
+ */
+final class MistakenCaseValidator {
+  private static final String INSTEAD = "instead";
+  private static final String REASON = "reason";
+
+  private MistakenCaseValidator() {}
+
+  /**
+   * Returns true if no further validation is needed: the event closes the case as a mistake, or is
+   * refused because the case is already closed that way.
+   */
+  static boolean validateIfHandled(
+      JournalEvent event, CaseContext context, ValidationResult judgement) {
+    if (context.assessment().mistake().isPresent() && !isStillAllowed(event)) {
+      judgement.addViolation(context.assessment().mistake().get().reason());
+      return true;
+    }
+    if (event instanceof CaseSetAside caseSetAside) {
+      setAside(caseSetAside, context, judgement);
+      return true;
+    }
+    return false;
+  }
+
+  /** Corrections, erasure, retention, access changes and scrutiny always remain possible. */
+  static boolean isStillAllowed(JournalEvent event) {
+    return event instanceof Corrected
+        || event instanceof ValuesErased
+        || event instanceof OfRecord
+        || event instanceof AttendanceCorrected
+        || event instanceof ScrutinyNoted
+        || event instanceof ChallengeAnswered
+        || CaseAccessValidator.handles(event);
+  }
+
+  private static void setAside(
+      CaseSetAside caseSetAside, CaseContext context, ValidationResult judgement) {
+    if (!context.isBusinessUnit()) {
+      judgement.addViolation(
+          Reason.authority("The business unit closes a case that was opened by mistake.")
+              .withRemedy("Tell the business unit, and say which case it should have been."));
+    }
+    if (context.reported()) {
+      judgement.addViolation(
+          Reason.integrity(
+              "basis", "A case is closed as a mistake here and now, not reported as closed."));
+    }
+    if (!hasReason(caseSetAside.answers())) {
+      judgement.addViolation(
+          Reason.input(REASON, "Say how the case came to be opened by mistake."));
+    }
+    if (caseSetAside.instead().equals(context.assessment().reference())) {
+      judgement.addViolation(
+          Reason.integrity(INSTEAD, "That is this very case.")
+              .withRemedy("Give the reference of the other one, or leave it out."));
+    }
+    context.assessment().reviews().stream()
+        .flatMap(review -> review.steps().stream())
+        .filter(step -> step.step() instanceof Step.Decision)
+        .filter(step -> step.state() == StepStatus.State.MET)
+        .forEach(step -> judgement.addViolation(decided(step)));
+  }
+
+  private static boolean hasReason(Map<String, Value> answers) {
+    return answers.get(REASON) instanceof Value.Text text && !text.text().isBlank();
+  }
+
+  /** Requires a reason if a decision was taken, because others may have relied on it. */
+  private static Reason decided(StepStatus step) {
+    Rule rule = step.step().rule();
+    Rule asked =
+        new Rule(
+            rule.id(), rule.says(), Enforcement.REFUSE_UNLESS_REASON, rule.cites(), rule.assumed());
+    Optional<String> came = step.outcomeLabel().map(": "::concat);
+    return Reason.of(
+            asked,
+            "“"
+                + step.step().name()
+                + "” was decided in this case on "
+                + step.met().map(EventTime::words).orElse("an earlier day")
+                + came.orElse("")
+                + ". Others may rest on that.")
+        .withRemedy("If the decision belongs to another case, record it there first.");
+  }
+}

@@ -1,0 +1,60 @@
+package org.candour.engine.cases;
+
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEvent.NoticeSent;
+import org.candour.journal.JournalEvent.StepDone;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+
+/**
+ * Validates sending a notice by email. Anything that would prevent the step from being recorded
+ * afterwards also prevents the email from being sent.
+ */
+final class NoticeValidator {
+  private NoticeValidator() {}
+
+  static void validate(
+      NoticeSent noticeSent, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    ObligationValidator.validate(
+        StepDone.byMail(noticeSent.review(), noticeSent.step(), 0),
+        asReport(context),
+        caseFile,
+        judgement);
+    context
+        .assessment()
+        .review(noticeSent.review())
+        .flatMap(review -> review.step(noticeSent.step()))
+        .map(StepStatus::step)
+        .filter(Step.Obligation.class::isInstance)
+        .ifPresent(step -> requireRecipients(noticeSent, (Step.Obligation) step, judgement));
+  }
+
+  /** The step will be recorded as a report when the last email has been sent. */
+  private static CaseContext asReport(CaseContext context) {
+    Proposal proposal = context.proposal();
+    return new CaseContext(
+        context.assessment(),
+        context.framework(),
+        context.authority(),
+        new Proposal(
+            proposal.what(),
+            proposal.happened(),
+            proposal.now(),
+            proposal.by(),
+            EntryBasis.REPORT,
+            proposal.why()));
+  }
+
+  private static void requireRecipients(
+      NoticeSent noticeSent, Step.Obligation step, ValidationResult judgement) {
+    if (noticeSent.to().isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("step", "“" + step.name() + "” goes to nobody who can be told by mail.")
+              .withRemedy("Tell them yourself, then record it."));
+    }
+  }
+}

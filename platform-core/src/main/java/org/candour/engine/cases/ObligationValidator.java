@@ -1,0 +1,195 @@
+package org.candour.engine.cases;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.engine.progress.AskedAgencies;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.CaseJournalIndex;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.form.Option;
+import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.journal.JournalEvent.StepDone;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+
+/** Validates recording a duty as done. Lateness is flagged, never refused. */
+final class ObligationValidator {
+  private ObligationValidator() {}
+
+  static void validate(
+      StepDone stepDone, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    context
+        .review(stepDone.review(), judgement)
+        .flatMap(r -> context.step(r, stepDone.step(), Step.Obligation.class, judgement))
+        .ifPresent(standing -> validate(stepDone, standing, context, caseFile, judgement));
+  }
+
+  private static void validate(
+      StepDone stepDone,
+      StepStatus standing,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    Step.Obligation step = (Step.Obligation) standing.step();
+    requireNotYetRecorded(stepDone, standing, caseFile, judgement);
+    context.checkTiming(
+        isPerAgency(step) ? standing.owedBy(stepDone.agency()) : standing, judgement);
+    context.checkNotBlocked(stepDone.review(), standing, stepDone.answer().orElse(""), judgement);
+    validateAnswer(stepDone, step, judgement);
+    ReferralValidator.AnswerSetValidator.validate(
+        step.asks(),
+        stepDone.answer().orElse(""),
+        stepDone.answers(),
+        context.assessment().facts(),
+        judgement);
+    if (step.owner() instanceof Owner.ByAgency each) {
+      validateAgency(
+          stepDone,
+          step,
+          askedAgencies(stepDone.review(), step, each, context, caseFile),
+          context,
+          judgement);
+    } else {
+      stepDone.agency().ifPresent(a -> judgement.addViolation(notByAgency(step)));
+      judgement.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
+    }
+  }
+
+  private static boolean isPerAgency(Step step) {
+    return step.owner() instanceof Owner.ByAgency;
+  }
+
+  private static Set<String> askedAgencies(
+      String review,
+      Step.Obligation step,
+      Owner.ByAgency each,
+      CaseContext context,
+      CaseFile caseFile) {
+    return new CaseJournalIndex(context.assessment().knownAt(), caseFile)
+        .review(review)
+        .flatMap(
+            reviewJournalIndex ->
+                context
+                    .assessment()
+                    .review(review)
+                    .map(now -> reviewJournalIndex.reopened(now.type())))
+        .<Set<String>>map(
+            reviewJournalIndex ->
+                new AskedAgencies(reviewJournalIndex, context.framework().register())
+                    .of(step, each))
+        .orElse(Set.of());
+  }
+
+  private static Reason notAsked(String agency, Step.Obligation step) {
+    Reason not = Reason.integrity("agency", agency + " has not been asked in this review.");
+    if (!step.guard().answered().isEmpty()) {
+      return not.withRule(step.rule())
+          .withRemedy(
+              "It is asked by what it answered before. If that was recorded wrongly, correct that"
+                  + " entry first.");
+    }
+    return step.owner() instanceof Owner.EachInvolvedAgency
+        ? not.withRemedy("Name it as an involved agency first.")
+        : not.withRule(step.rule())
+            .withRemedy("Only " + step.owner().said() + " owes this answer.");
+  }
+
+  private static Reason notByAgency(Step step) {
+    return Reason.input("agency", "“" + step.name() + "” is not answered agency by agency.")
+        .withRemedy("Leave the agency out.");
+  }
+
+  /**
+   * Refuses a duplicate. A duty fulfilled by the referral may still be recorded separately, with
+   * the date on which it was done.
+   */
+  private static void requireNotYetRecorded(
+      StepDone stepDone, StepStatus standing, CaseFile caseFile, ValidationResult judgement) {
+    boolean again =
+        (stepDone.agency().isPresent() && isPerAgency(standing.step()))
+            ? standing.byAgency().containsKey(stepDone.agency().get())
+            : standing.state() == StepStatus.State.MET && !byReferral(standing, caseFile);
+    if (again) {
+      judgement.addViolation(
+          Reason.integrity("step", "“" + standing.step().name() + "” has already been recorded.")
+              .withRemedy("If what was recorded is wrong, correct that entry."));
+    }
+  }
+
+  private static boolean byReferral(StepStatus standing, CaseFile caseFile) {
+    return ((Step.Obligation) standing.step()).byReferral()
+        && caseFile.journal().stream()
+            .filter(e -> standing.place().filter(place -> place == e.place()).isPresent())
+            .anyMatch(e -> e.what() instanceof ReviewOpened);
+  }
+
+  private static void validateAnswer(
+      StepDone stepDone, Step.Obligation step, ValidationResult judgement) {
+    String options = step.answers().stream().map(Option::label).collect(Collectors.joining(", "));
+    boolean known =
+        stepDone
+            .answer()
+            .map(a -> step.answers().stream().anyMatch(o -> o.id().equals(a)))
+            .orElse(step.answers().isEmpty());
+    if (!known) {
+      String says =
+          step.answers().isEmpty()
+              ? "“" + step.name() + "” takes no answer."
+              : "Choose one of: " + options + ".";
+      judgement.addViolation(Reason.input("answer", says));
+    }
+  }
+
+  /**
+   * Requires a manager's approval if the step asks for it. A report by the business unit is exempt,
+   * as it may have been approved on paper.
+   */
+  private static Optional<Reason> checkApproval(
+      StepDone stepDone, Step.Obligation step, CaseContext context) {
+    PersonId sender = context.proposal().by().person();
+    boolean agreed =
+        !step.agreedFirst()
+            || stepDone.writtenBy().filter(writer -> !writer.equals(sender)).isPresent()
+            || (context.isBusinessUnit() && context.reported());
+    return agreed
+        ? Optional.empty()
+        : Optional.of(
+            Reason.of(
+                    step.rule(),
+                    "manager",
+                    "“"
+                        + step.name()
+                        + "” goes only once a manager of the agency, who did not write it, has"
+                        + " agreed.")
+                .withRemedy(
+                    "Write it on the page of your agency’s answer, and choose who agrees."));
+  }
+
+  private static void validateAgency(
+      StepDone stepDone,
+      Step.Obligation step,
+      Set<String> asked,
+      CaseContext context,
+      ValidationResult judgement) {
+    Optional<String> agency = stepDone.agency();
+    if (agency.isEmpty()) {
+      judgement.addViolation(Reason.input("agency", "Say which agency this is from."));
+    } else if (!context.framework().agencies().containsKey(agency.get())) {
+      judgement.addViolation(
+          CaseEventValidator.unknown(
+              agency.get(), "agency", context.framework().agencies().keySet(), "agency"));
+    } else {
+      String name = context.framework().register().agencyName(agency.get());
+      if (!asked.contains(agency.get())) {
+        judgement.addViolation(notAsked(name, step));
+      }
+      judgement.addViolation(
+          context.checkAuthority(new Owner.OfAgency(agency.get(), name), step.rule(), step.name()));
+      judgement.addViolation(checkApproval(stepDone, step, context));
+    }
+  }
+}

@@ -1,0 +1,307 @@
+package org.candour.engine.cases;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.criteria.Answer;
+import org.candour.criteria.Facts;
+import org.candour.engine.progress.DecisionOptions;
+import org.candour.engine.progress.EscalationPosition;
+import org.candour.engine.progress.Offer;
+import org.candour.engine.progress.Offer.Act;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.form.PathwayQuestion;
+import org.candour.framework.Framework;
+import org.candour.pathway.EndorsementOutcome;
+import org.candour.pathway.Owner;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.pathway.TimeLimit;
+import org.candour.pathway.TimeLimitShape;
+import org.candour.rule.Reason;
+import org.candour.time.AtInstant;
+
+/**
+ * Works out the actions available on each step, with every reason that currently blocks them.
+ *
+ * @param needsReconsidering the sequence numbers of the decisions that need reconsidering
+ */
+record OfferBuilder(
+    Framework framework,
+    Facts facts,
+    Instant about,
+    ReviewType type,
+    List<StepStatus> steps,
+    Set<Long> needsReconsidering) {
+
+  List<Offer> of(StepStatus standing) {
+    List<Offer> offers = new ArrayList<>();
+    Step step = standing.step();
+    if (standing.state() == State.WITH_LADDER) {
+      settle(standing, (Step.Decision) step, "Settle the disagreement", offers);
+      standing.ladder().flatMap(at -> escalate(step, at)).ifPresent(offers::add);
+    } else if (step instanceof Step.Decision decision
+        && standing.state() == State.RETURNED
+        && standing.escalationPosition().isPresent()) {
+      settle(standing, decision, label(standing), offers);
+    } else if (standing.state() == State.MET) {
+      if (step instanceof Step.Endorsement endorsement && needsReconsidering(standing)) {
+        offers.add(
+            offer(
+                Act.ENDORSE,
+                standing,
+                endorsement.name() + ": answer again",
+                outcomes(endorsement, standing)));
+      }
+      if (step instanceof Step.Decision decision && needsReconsidering(standing)) {
+        String label = decision.name() + ": look at it again";
+        if (standing.escalationPosition().isPresent()) {
+          settle(standing, decision, label, offers);
+        } else {
+          decision(standing, decision, label, offers);
+        }
+      }
+    } else if (standing.state() != State.NOT_ASKED) {
+      addNextActions(standing, offers);
+    }
+    return offers;
+  }
+
+  private void addNextActions(StepStatus standing, List<Offer> offers) {
+    Step step = standing.step();
+    if (step instanceof Step.Endorsement && standing.state() == State.RETURNED) {
+      return;
+    }
+    if (step instanceof Step.Obligation obligation) {
+      offers.add(offer(Act.DO, standing, obligation.name(), plain(obligation)));
+    } else if (step instanceof Step.Endorsement endorsement) {
+      if (endorsement.owner() instanceof Owner.OfBody) {
+        offers.add(meeting(standing, endorsement.name()));
+      }
+      offers.add(offer(Act.ENDORSE, standing, endorsement.name(), outcomes(endorsement, standing)));
+    } else {
+      decision(standing, (Step.Decision) step, label(standing), offers);
+    }
+    addDayPlanning(standing, offers);
+    extensions(standing, offers);
+  }
+
+  /**
+   * A date can be planned while the step is still waiting for others, since the point is to plan
+   * ahead.
+   */
+  private void addDayPlanning(StepStatus standing, List<Offer> offers) {
+    if (plansDay(standing.step())) {
+      String begins = standing.planned().isPresent() ? "Change the day of: " : "Plan the day of: ";
+      offers.add(
+          new Offer(
+              Act.PLAN_DAY,
+              standing.step().id(),
+              begins + standing.step().name(),
+              List.of(),
+              List.of(),
+              List.of()));
+    }
+  }
+
+  /**
+   * Returns whether a step takes a planned date: other deadlines count from it, or rules exclude
+   * some days. A body's decision takes its date from the meeting instead.
+   */
+  private boolean plansDay(Step step) {
+    boolean atMeeting = step instanceof Step.Decision && step.owner() instanceof Owner.OfBody;
+    boolean keptOff =
+        step.limits().stream().map(TimeLimit::shape).anyMatch(OfferBuilder::excludesDays);
+    return !atMeeting && (keptOff || type.countsFromPlanOf(step.id()));
+  }
+
+  private static boolean excludesDays(TimeLimitShape shape) {
+    return shape instanceof TimeLimitShape.NotBefore
+        || shape instanceof TimeLimitShape.NotNear
+        || shape instanceof TimeLimitShape.NotBetween
+        || shape instanceof TimeLimitShape.NotOn;
+  }
+
+  private boolean needsReconsidering(StepStatus standing) {
+    return standing.place().map(needsReconsidering::contains).orElse(false);
+  }
+
+  /** The label of a decision that was sent back names the endorsement it must respond to. */
+  private String label(StepStatus standing) {
+    String name = standing.step().name();
+    return standing.state() != State.RETURNED
+        ? name
+        : steps.stream()
+            .filter(s -> s.state() == State.RETURNED)
+            .filter(
+                s -> s.step() instanceof Step.Endorsement e && e.of().equals(standing.step().id()))
+            .map(s -> "“" + s.outcomeLabel().orElse("") + "” (" + s.step().name() + ")")
+            .collect(Collectors.joining(" and ", name + ": decide again, to answer ", ""));
+  }
+
+  private void decision(
+      StepStatus standing, Step.Decision decision, String label, List<Offer> offers) {
+    if (decision.owner() instanceof Owner.OfBody) {
+      offers.add(meeting(standing, decision.name()));
+    }
+    offers.add(offer(Act.DECIDE, standing, label, new DecisionOptions(facts).of(decision)));
+    if (decision.ladder().isPresent()) {
+      offers.add(
+          offer(
+                  Act.RAISE_DISAGREEMENT,
+                  standing,
+                  "Record that there is no agreement on: " + decision.name(),
+                  List.of())
+              .withoutAsks());
+    }
+  }
+
+  private Offer meeting(StepStatus standing, String name) {
+    return offer(Act.PLAN_MEETING, standing, "Set the meeting for: " + name, List.of())
+        .withoutAsks();
+  }
+
+  private Offer offer(Act act, StepStatus standing, String label, List<Offer.Choice> options) {
+    return new Offer(
+        act,
+        standing.step().id(),
+        label,
+        blockingReasons(act, standing),
+        options,
+        applicableQuestions(standing.step()));
+  }
+
+  /** Only immediate acts can be too early; a plan can be made for a later day. */
+  private List<Reason> blockingReasons(Act act, StepStatus standing) {
+    List<Reason> reasons = new ArrayList<>(standing.waitsFor());
+    if (act == Act.DO || act == Act.DECIDE || act == Act.ENDORSE) {
+      standing.due().stream()
+          .flatMap(
+              due ->
+                  Stream.concat(
+                      StepTimingValidator.tooEarly(due, new AtInstant(about)).stream(),
+                      StepTimingValidator.onBlackoutDay(due, new AtInstant(about)).stream()))
+          .distinct()
+          .forEach(reasons::add);
+      new RequiredReasons(standing.step(), facts).beforehand().forEach(reasons::add);
+    }
+    return reasons;
+  }
+
+  private List<PathwayQuestion> applicableQuestions(Step step) {
+    return step.asks().stream()
+        .filter(a -> a.onlyWhen().map(c -> c.evaluate(facts).answer() == Answer.YES).orElse(true))
+        .toList();
+  }
+
+  private static List<Offer.Choice> plain(Step.Obligation obligation) {
+    return obligation.answers().stream()
+        .map(o -> new Offer.Choice(o.id(), o.label(), List.of(), Optional.empty()))
+        .toList();
+  }
+
+  private static List<Offer.Choice> outcomes(Step.Endorsement endorsement, StepStatus standing) {
+    boolean noMore = endorsement.returnLimitReached(standing.answering().sentBack());
+    return endorsement.outcomes().stream()
+        .map(
+            o ->
+                new Offer.Choice(
+                    o.id(),
+                    o.label(),
+                    noMore && o.effect() == EndorsementOutcome.Effect.RETURNS
+                        ? List.of(EndorsementValidator.sendBackLimitReached(endorsement, o))
+                        : List.of(),
+                    Optional.empty()))
+        .toList();
+  }
+
+  /** A body settles at a meeting, which has to be scheduled first. */
+  private void settle(
+      StepStatus standing, Step.Decision decision, String begins, List<Offer> offers) {
+    Optional<Owner> who = standing.takenBy(facts);
+    if (who.orElse(null) instanceof Owner.OfBody body) {
+      offers.add(
+          new Offer(
+              Act.PLAN_MEETING,
+              decision.id(),
+              "Set the meeting of " + body.name() + " for: " + decision.name(),
+              List.of(),
+              List.of(),
+              List.of()));
+    }
+    offers.add(
+        new Offer(
+            Act.SETTLE_DISAGREEMENT,
+            decision.id(),
+            begins
+                + who.map(owner -> ": with " + owner.name())
+                    .orElse(": we cannot tell yet with whom"),
+            who.isPresent() ? List.of() : List.of(levelOwnerUnknown(standing, decision)),
+            new DecisionOptions(facts).of(decision),
+            applicableQuestions(decision)));
+  }
+
+  private Reason levelOwnerUnknown(StepStatus standing, Step.Decision decision) {
+    return standing
+        .escalationPosition()
+        .map(
+            at ->
+                DisagreementValidator.levelOwnerUnknown(
+                    at.ladder(), at.from(), facts, "Who settles", decision))
+        .orElseGet(
+            () ->
+                Reason.of(
+                    decision.rule(),
+                    "Where a disagreement on “"
+                        + decision.name()
+                        + "” goes is not set by this framework."));
+  }
+
+  /**
+   * Offers escalation to the next level, if there is one. The only option is that level's number.
+   */
+  private Optional<Offer> escalate(Step step, EscalationPosition at) {
+    return at.next(facts)
+        .filter(next -> at.settles(facts).isPresent() && next.owner().isPresent())
+        .map(
+            next -> {
+              String to = "Let it go up to " + next.owner().map(Owner::name).orElse("");
+              return new Offer(
+                  Act.ESCALATE_DISAGREEMENT,
+                  step.id(),
+                  to,
+                  List.of(),
+                  List.of(
+                      new Offer.Choice(
+                          Integer.toString(next.number()), to, List.of(), Optional.empty())),
+                  List.of());
+            });
+  }
+
+  private void extensions(StepStatus standing, List<Offer> offers) {
+    for (TimeLimit limit : standing.step().limits()) {
+      limit
+          .extension()
+          .ifPresent(
+              e ->
+                  offers.add(
+                      new Offer(
+                          Act.EXTEND,
+                          standing.step().id(),
+                          "Change the date of: " + standing.step().name(),
+                          List.of(),
+                          List.of(
+                              new Offer.Choice(
+                                  limit.rule().id().value(),
+                                  limit.rule().says(),
+                                  List.of(),
+                                  Optional.empty())),
+                          List.of())));
+    }
+  }
+}

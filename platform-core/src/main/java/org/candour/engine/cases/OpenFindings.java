@@ -1,0 +1,153 @@
+package org.candour.engine.cases;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.criteria.Facts;
+import org.candour.engine.progress.Assessment.Attention;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.CaseJournalIndex;
+import org.candour.engine.progress.DecisionOptions;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepPrerequisites;
+import org.candour.engine.progress.StepReader;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.OverrideContext;
+import org.candour.engine.ruling.SupersededEntryCheck;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.engine.sitting.BodyDecisionValidator;
+import org.candour.engine.sitting.CorrectedSitting;
+import org.candour.framework.Framework;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.Sitting;
+import org.candour.pathway.DecisionOption;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+
+/**
+ * Finds the entries that need reconsidering: decisions that would be invalid on current knowledge,
+ * and reports that broke a rule and were never adopted.
+ *
+ * <p>The decision itself remains in force. The finding is a duty to reconsider it, and clears when
+ * it is taken again.
+ */
+record OpenFindings(CaseFile caseFile, CaseJournalIndex record, List<ReviewStatus> reviews) {
+
+  List<Attention> all() {
+    List<Attention> found = new ArrayList<>();
+    SupersededEntryCheck since = new SupersededEntryCheck(record.all());
+    for (KnownEntry known : record.all()) {
+      if (!known.hasEffect() && !known.withdrawn() && !since.isSuperseded(known)) {
+        breaches(known).forEach(r -> found.add(new Attention(known.place(), r)));
+      }
+    }
+    new DisputedMeetingRecords(record.all()).all(since::isSuperseded).forEach(found::add);
+    reviews.forEach(review -> recheckDecisions(review, found));
+    return found;
+  }
+
+  private static List<Reason> breaches(KnownEntry known) {
+    return known.entry().verdict().marks().stream()
+        .filter(m -> m.kind() == EntryFlag.Kind.BREACH)
+        .map(
+            m ->
+                Reason.integrity("entry", "Recorded, but without effect: " + m.says())
+                    .withRemedy(
+                        "Decide or do it again in a way that keeps the rule, and adopt what was"
+                            + " recorded."))
+        .toList();
+  }
+
+  private void recheckDecisions(ReviewStatus review, List<Attention> found) {
+    StepPrerequisites way = new StepPrerequisites(id -> review.step(id).orElseThrow());
+    Optional<Framework> framework = caseFile.frameworks().version(review.version());
+    for (StepStatus standing : review.steps()) {
+      if (standing.step() instanceof Step.Decision step
+          && standing.state() == StepStatus.State.MET
+          && framework.isPresent()) {
+        recheckDecision(framework.get(), step, standing, way, found);
+      } else if (standing.step() instanceof Step.Endorsement endorsement) {
+        new StaleEndorsementCheck(caseFile, record, review)
+            .check(endorsement, standing)
+            .ifPresent(found::add);
+      }
+    }
+  }
+
+  private void recheckDecision(
+      Framework framework,
+      Step.Decision step,
+      StepStatus standing,
+      StepPrerequisites way,
+      List<Attention> found) {
+    long place = standing.place().orElse(0L);
+    standing
+        .outcome()
+        .flatMap(step::option)
+        .filter(o -> !readsErased(o))
+        .flatMap(o -> new DecisionOptions(record.facts()).unavailableReason(step, o))
+        .ifPresent(r -> found.add(new Attention(place, notValidNow(r))));
+    way.to(step)
+        .first()
+        .forEach(
+            first ->
+                found.add(
+                    new Attention(
+                        place, notValidNow(StepReader.prerequisiteMissing(step, first)))));
+    record.all().stream()
+        .filter(k -> k.place() == place)
+        .findFirst()
+        .ifPresent(k -> recheckMeeting(framework, standing, k, found));
+  }
+
+  /** A validated decision survives a lawful erasure: an erased value never counts against it. */
+  private boolean readsErased(DecisionOption option) {
+    return option.onlyWhen().map(c -> c.readsErased(record.facts())).orElse(false);
+  }
+
+  /**
+   * Revalidates the meeting on current knowledge of who attended and which seats they hold in this
+   * case, with the votes as cast.
+   */
+  private void recheckMeeting(
+      Framework framework, StepStatus standing, KnownEntry decision, List<Attention> found) {
+    Optional<Sitting> rests = decision.what().basedOnSitting();
+    Optional<Owner.OfBody> body = body(standing, decision, record.facts());
+    if (rests.isPresent() && body.isPresent()) {
+      ValidationResult judgement = new ValidationResult();
+      new BodyDecisionValidator(
+              framework,
+              record.facts(),
+              decision.happened().day(),
+              standing.step(),
+              body.get(),
+              standing.escalationPosition(),
+              judgement)
+          .validate(Optional.of(CorrectedSitting.of(decision, rests.get(), record.all())));
+      judgement.refusals(OverrideContext.anonymous(Optional.empty())).stream()
+          .map(OpenFindings::notValidNow)
+          .forEach(r -> found.add(new Attention(decision.place(), r)));
+    }
+  }
+
+  /** Returns the body that took the decision at a meeting, if any. */
+  static Optional<Owner.OfBody> body(StepStatus standing, KnownEntry decision, Facts facts) {
+    return decision.what().basedOnSitting().isPresent()
+            && standing.takenBy(facts).orElse(null) instanceof Owner.OfBody body
+        ? Optional.of(body)
+        : Optional.empty();
+  }
+
+  private static Reason notValidNow(Reason reason) {
+    return new Reason(
+        reason.kind(),
+        "This decision stands as it was made, but on what is known now it would not have been"
+            + " valid. "
+            + reason.says(),
+        Optional.of("Look at the decision again, and record a new one if it should change."),
+        reason.rule(),
+        reason.field());
+  }
+}

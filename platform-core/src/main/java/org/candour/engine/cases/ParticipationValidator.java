@@ -1,0 +1,117 @@
+package org.candour.engine.cases;
+
+import java.util.Set;
+import org.candour.engine.involved.AccessManagementRights;
+import org.candour.engine.involved.AccessRecord;
+import org.candour.engine.involved.AccessRecord.Representatives;
+import org.candour.engine.involved.CaseParticipants;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEvent.TakesPart;
+import org.candour.journal.JournalEvent.TakesPartNoLonger;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Validates changes to who represents an agency in a case. The business unit sets the agency's
+ * contact, who names the others.
+ */
+record ParticipationValidator(CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+
+  void validateJoin(TakesPart takesPart) {
+    if (!requireKnownAgency(takesPart.agency())) {
+      return;
+    }
+    AccessRecord record = AccessRecord.of(caseFile.journal());
+    mayName(takesPart.agency(), takesPart.contact());
+    if (!new CaseParticipants(caseFile, context.assessment())
+        .agencies()
+        .containsKey(takesPart.agency())) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "agency", name(takesPart.agency()) + " has nothing to do with this case.")
+              .withRemedy("Name it as an involved agency first."));
+    }
+    if (!context.authority().represents(takesPart.person(), takesPart.agency())) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "person", "That person holds nothing for " + name(takesPart.agency()) + ".")
+              .withRemedy(
+                  "Choose somebody of that agency, or ask the business unit to record what they"
+                      + " hold."));
+    }
+    if (record.excluded().containsKey(takesPart.person())) {
+      judgement.addViolation(
+          Reason.integrity("person", "That person has a conflict of interest in this case.")
+              .withRemedy("Choose somebody else."));
+    }
+    Representatives part = record.representativesOf(takesPart.agency());
+    if (part.people().contains(takesPart.person())
+        && (!takesPart.contact()
+            || part.contact().filter(takesPart.person()::equals).isPresent())) {
+      judgement.addViolation(
+          Reason.integrity(
+              "person", "That person answers for " + name(takesPart.agency()) + " here already."));
+    }
+  }
+
+  void validateLeave(TakesPartNoLonger takesPartNoLonger) {
+    if (!requireKnownAgency(takesPartNoLonger.agency())) {
+      return;
+    }
+    boolean named = mayName(takesPartNoLonger.agency(), false);
+    Representatives part =
+        AccessRecord.of(caseFile.journal()).representativesOf(takesPartNoLonger.agency());
+    if (!part.people().contains(takesPartNoLonger.person())) {
+      judgement.addViolation(
+          Reason.integrity(
+              "person",
+              "That person was not named to answer for " + name(takesPartNoLonger.agency()) + "."));
+    } else if (named
+        && !context.isBusinessUnit()
+        && part.contact().filter(takesPartNoLonger.person()::equals).isPresent()) {
+      judgement.addViolation(
+          Reason.authority("The contact of an agency is set by the business unit.")
+              .withRemedy("Ask the business unit to set another contact."));
+    }
+  }
+
+  private boolean requireKnownAgency(String agency) {
+    Set<String> all = context.framework().agencies().keySet();
+    if (!all.contains(agency)) {
+      judgement.addViolation(CaseEventValidator.unknown(agency, "agency", all, "agency"));
+    }
+    return all.contains(agency);
+  }
+
+  private String name(String agency) {
+    return context.framework().register().agencyName(agency);
+  }
+
+  /**
+   * Returns whether the caller may name the agency's representatives, and records the reason if
+   * not.
+   */
+  private boolean mayName(String agency, boolean contact) {
+    PersonId by = context.proposal().by().person();
+    if (context.isBusinessUnit()) {
+      return true;
+    }
+    if (contact) {
+      judgement.addViolation(
+          Reason.authority("The contact of an agency is set by the business unit.")
+              .withRemedy("Ask the business unit to set it."));
+      return false;
+    }
+    boolean names = AccessManagementRights.isContact(by, agency, context.authority(), caseFile);
+    if (!names) {
+      judgement.addViolation(
+          Reason.authority(
+                  "Who answers for "
+                      + name(agency)
+                      + " in this case is said by its contact there, or by the business unit.")
+              .withRemedy("Ask one of them to record it."));
+    }
+    return names;
+  }
+}

@@ -1,0 +1,163 @@
+package org.candour.engine.cases;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.criteria.Answer;
+import org.candour.criteria.Finding;
+import org.candour.engine.progress.DisagreementBlocks;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.form.PathwayQuestion;
+import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.pathway.Owner;
+import org.candour.pathway.ReviewType;
+import org.candour.rule.Reason;
+import org.candour.rule.SpellingSuggester;
+import org.candour.time.LondonTime;
+
+/**
+ * Validates that a referral is complete and comes from a permitted referrer. It never decides
+ * whether the review's criteria are met.
+ */
+public final class ReferralValidator {
+  private ReferralValidator() {}
+
+  static void validate(ReviewOpened reviewOpened, CaseContext context, ValidationResult judgement) {
+    Map<String, ReviewType> types = context.framework().reviews();
+    ReviewType type = types.get(reviewOpened.type());
+    if (type == null) {
+      judgement.addViolation(
+          CaseEventValidator.unknown(
+              reviewOpened.type(), "type", types.keySet(), "type of review"));
+      return;
+    }
+    validateAgency(reviewOpened.agency(), context, judgement);
+    context
+        .assessment()
+        .review(reviewOpened.review())
+        .ifPresent(
+            r ->
+                judgement.addViolation(
+                    Reason.integrity("review", "This case already has that review.")));
+    mayRefer(type, context, judgement);
+    checkTypeApplies(type, context, judgement);
+    type.until()
+        .filter(last -> context.happened().day().isAfter(last))
+        .ifPresent(last -> judgement.addViolation(ended(type, last)));
+    judgement.addViolation(
+        new DisagreementBlocks(context.assessment().reviews(), context.assessment().facts())
+            .against(type.id(), type.name()));
+    AnswerSetValidator.validate(
+        type.referral().asks(),
+        "",
+        reviewOpened.answers(),
+        context.assessment().facts(),
+        judgement);
+    ReviewStatus.tests(type, context.assessment().facts())
+        .forEach(t -> judgement.recordFinding(t.test().rule(), t.finding()));
+  }
+
+  /**
+   * A user refers for an agency they represent; the business unit records referrals received from
+   * others.
+   */
+  private static void validateAgency(
+      String agency, CaseContext context, ValidationResult judgement) {
+    if (!context.framework().agencies().containsKey(agency)) {
+      judgement.addViolation(
+          CaseEventValidator.unknown(
+              agency, "agency", context.framework().agencies().keySet(), "agency"));
+    } else if (!context.isBusinessUnit() && !context.worksFor(agency)) {
+      judgement.addViolation(
+          Reason.authority(
+                  "You can refer only for an agency that you act for, and you hold nothing for "
+                      + context.framework().register().agencyName(agency)
+                      + ".")
+              .withRemedy(
+                  "Choose your own agency, or ask the business unit to record the referral."));
+    }
+  }
+
+  private static void mayRefer(ReviewType type, CaseContext context, ValidationResult judgement) {
+    ReviewType.Referral referral = type.referral();
+    boolean may =
+        context.isBusinessUnit()
+            || (referral.by().isEmpty()
+                ? context.mayRecordContent()
+                : referral.by().stream().anyMatch(context::holds));
+    if (!may) {
+      String who = referral.by().stream().map(Owner::name).collect(Collectors.joining(", "));
+      judgement.addViolation(
+          Reason.authority(
+                  "A referral for “"
+                      + type.name()
+                      + "” comes from "
+                      + (who.isEmpty() ? "an agency of this partnership" : who)
+                      + ".")
+              .withRule(referral.rule())
+              .withRemedy("Ask one of them to refer, or ask the business unit."));
+    }
+  }
+
+  private static void checkTypeApplies(
+      ReviewType type, CaseContext context, ValidationResult judgement) {
+    type.onlyWhen()
+        .map(c -> c.evaluate(context.assessment().facts()))
+        .filter(f -> f.answer() != Answer.YES)
+        .ifPresent(f -> judgement.addViolation(notApplicable(type, f)));
+  }
+
+  private static Reason ended(ReviewType type, LocalDate last) {
+    return Reason.of(
+            type.rule(),
+            "type",
+            "“"
+                + type.name()
+                + "” takes no referral after "
+                + LondonTime.format(last)
+                + ". The reviews that began by then go on.")
+        .withRemedy("Choose another type of review, or check when the referral was received.");
+  }
+
+  private static Reason notApplicable(ReviewType type, Finding finding) {
+    String says =
+        finding.answer() == Answer.NO
+            ? "“" + type.name() + "” is not for this case, because " + finding.why() + "."
+            : "“" + type.name() + "” cannot be chosen while " + finding.why() + ".";
+    return Reason.of(type.rule(), "type", says)
+        .withRemedy(
+            type.otherwise()
+                .filter(where -> finding.answer() == Answer.NO)
+                .orElse("Check the facts, or choose another type of review."));
+  }
+
+  /** Validates the answers to one set of questions. */
+  static final class AnswerSetValidator {
+    private AnswerSetValidator() {}
+
+    static void validate(
+        java.util.List<PathwayQuestion> asks,
+        String option,
+        Map<String, org.candour.criteria.Value> answers,
+        org.candour.criteria.Facts facts,
+        ValidationResult judgement) {
+      asks.stream()
+          .filter(a -> a.applies(option, facts))
+          .forEach(a -> judgement.addViolation(a.validate(answers, facts)));
+      Set<String> known = asks.stream().map(a -> a.field().id()).collect(Collectors.toSet());
+      answers.keySet().stream()
+          .filter(id -> !known.contains(id) && !id.equals(WHY))
+          .forEach(id -> judgement.addViolation(notAsked(id, known)));
+    }
+  }
+
+  private static Reason notAsked(String id, Set<String> known) {
+    String nearest = SpellingSuggester.didYouMean(id, known).map(" "::concat).orElse("");
+    return Reason.input(id, "No question called “" + id + "” is asked here." + nearest);
+  }
+
+  /** The answer key that holds the reason for overriding a rule. */
+  public static final String WHY = "why";
+}

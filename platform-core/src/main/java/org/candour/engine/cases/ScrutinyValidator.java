@@ -1,0 +1,143 @@
+package org.candour.engine.cases;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEvent.ChallengeAnswered;
+import org.candour.journal.JournalEvent.ScrutinyNoted;
+import org.candour.journal.JournalEvent.ScrutinyNoted.Note;
+import org.candour.journal.JournalEvent.ValuesErased;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+
+/**
+ * Validates a scrutineer's notes on a case and the answers to challenges. Apart from steps that the
+ * framework assigns to them, a scrutineer writes nothing else in a case. This separation is the
+ * product's rule, not a partnership's.
+ */
+public final class ScrutinyValidator {
+  private ScrutinyValidator() {}
+
+  static void validateNote(
+      ScrutinyNoted scrutinyNoted, CaseContext context, ValidationResult judgement) {
+    if (!context.isScrutineer()) {
+      judgement.addViolation(
+          Reason.authority("Observations, challenges and findings are for the scrutineer.")
+              .withRemedy("Record what you know as a fact or an answer of the case."));
+    }
+    requireText(scrutinyNoted.answers(), "Say what you observed, challenge or found.", judgement);
+  }
+
+  static void validateAnswer(
+      ChallengeAnswered challengeAnswered,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    if (!context.isBusinessUnit() && !isDecisionMaker(context)) {
+      judgement.addViolation(
+          Reason.authority(
+                  "A scrutineer's challenge is answered by the business unit, or by whoever"
+                      + " decides.")
+              .withRemedy("Ask the business unit to record the answer."));
+    }
+    List<KnownEntry> known = KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal());
+    Optional<KnownEntry> challenge =
+        known.stream().filter(k -> k.place() == challengeAnswered.place()).findFirst();
+    if (challenge.filter(ScrutinyValidator::isChallenge).isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("place", "There is no such challenge in this case.")
+              .withRemedy("Choose one of the challenges of this case."));
+    } else if (isAnswered(challengeAnswered.place(), known)) {
+      judgement.addViolation(
+          Reason.integrity("place", "That challenge has been answered already.")
+              .withRemedy("If the answer was wrong, correct the entry that holds it."));
+    }
+    requireText(challengeAnswered.answers(), "Say what the partnership answers.", judgement);
+  }
+
+  /** Returns whether the caller owns an outstanding decision in the case. */
+  private static boolean isDecisionMaker(CaseContext context) {
+    return context.assessment().reviews().stream()
+        .flatMap(review -> review.steps().stream())
+        .filter(step -> step.step() instanceof Step.Decision && !step.isDone())
+        .flatMap(step -> step.takenBy(context.assessment().facts()).stream())
+        .anyMatch(context::holds);
+  }
+
+  /** Open challenges must be answered before a decision is taken. */
+  static void beforeDeciding(CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    int open = countUnanswered(KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()));
+    if (open > 0 && context.reported()) {
+      judgement.note(
+          Optional.empty(),
+          "A challenge of the scrutineer had not been answered when this was said.");
+    } else if (open > 0) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "challenge",
+                  open == 1
+                      ? "A challenge of the scrutineer has not been answered."
+                      : open + " challenges of the scrutineer have not been answered.")
+              .withRemedy("Answer it first, on the page “Scrutiny” of this case."));
+    }
+  }
+
+  /** A challenge must be answered before its text is erased. */
+  static void validateErasure(
+      ValuesErased valuesErased, CaseFile caseFile, ValidationResult judgement) {
+    List<KnownEntry> known = KnownEntry.upTo(Instant.MAX, caseFile.journal());
+    boolean open =
+        known.stream()
+            .filter(
+                k ->
+                    valuesErased.erased().stream()
+                        .anyMatch(erasure -> erasure.place() == k.place()))
+            .anyMatch(k -> isChallenge(k) && !isAnswered(k.place(), known));
+    if (open) {
+      judgement.addViolation(
+          Reason.integrity("values", "This challenge of the scrutineer has not been answered.")
+              .withRemedy("Answer it first, on the page “Scrutiny” of this case."));
+    }
+  }
+
+  /** Counts a case's unanswered challenges. */
+  public static int countUnanswered(List<KnownEntry> known) {
+    return (int)
+        known.stream().filter(k -> isChallenge(k) && !isAnswered(k.place(), known)).count();
+  }
+
+  /** Counts a case's current scrutineer's notes. */
+  public static int countNotes(List<KnownEntry> known) {
+    return (int)
+        known.stream().filter(k -> k.isActive() && k.what() instanceof ScrutinyNoted).count();
+  }
+
+  private static boolean isChallenge(KnownEntry known) {
+    return known.isActive()
+        && known.what() instanceof ScrutinyNoted note
+        && note.note() == Note.CHALLENGE;
+  }
+
+  private static boolean isAnswered(long place, List<KnownEntry> known) {
+    return known.stream()
+        .anyMatch(
+            k ->
+                k.isActive()
+                    && k.what() instanceof ChallengeAnswered answer
+                    && answer.place() == place);
+  }
+
+  private static void requireText(
+      Map<String, Value> answers, String asked, ValidationResult judgement) {
+    boolean hasText =
+        answers.get(ScrutinyNoted.TEXT) instanceof Value.Text text && !text.text().isBlank();
+    if (!hasText) {
+      judgement.addViolation(Reason.input(ScrutinyNoted.TEXT, asked));
+    }
+  }
+}

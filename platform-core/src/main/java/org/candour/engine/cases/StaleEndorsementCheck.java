@@ -1,0 +1,104 @@
+package org.candour.engine.cases;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.criteria.Criterion;
+import org.candour.criteria.Facts;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.Assessment.Attention;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.CaseJournalIndex;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.pathway.DecisionOption;
+import org.candour.pathway.Step;
+import org.candour.pathway.WeightedCriterion;
+import org.candour.rule.Reason;
+
+/**
+ * Detects an endorsement whose decision has since changed, because its reasons or a fact it depends
+ * on were corrected. The endorser is then asked again.
+ */
+record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex record, ReviewStatus review) {
+  Optional<Attention> check(Step.Endorsement step, StepStatus standing) {
+    if (standing.state() != StepStatus.State.MET || standing.place().isEmpty()) {
+      return Optional.empty();
+    }
+    long answered = standing.place().get();
+    Optional<StepStatus> decision = review.step(step.of());
+    List<KnownEntry> since =
+        record.all().stream().filter(k -> k.isActive() && k.place() > answered).toList();
+    boolean changed =
+        !since.isEmpty()
+            && (reasonsChanged(since, decision.flatMap(StepStatus::place).orElse(0L))
+                || factsChanged(since, decision, answered));
+    return changed
+        ? Optional.of(new Attention(answered, staleReason(standing, decision)))
+        : Optional.empty();
+  }
+
+  private static Reason staleReason(StepStatus standing, Optional<StepStatus> decision) {
+    return Reason.of(
+            standing.step().rule(),
+            "“"
+                + standing.step().name()
+                + "” was answered before something was changed on which “"
+                + decision.map(s -> s.step().name()).orElse("the decision")
+                + "” rests.")
+        .withRemedy("Ask whoever answered to look at it again.");
+  }
+
+  private static boolean reasonsChanged(List<KnownEntry> since, long decided) {
+    return since.stream()
+        .anyMatch(
+            k ->
+                k.what() instanceof Corrected corrected
+                    && corrected.place() == decided
+                    && !corrected.field().equals(Corrected.HAPPENED));
+  }
+
+  /** A fact that was unknown at the time does not count as a change. */
+  private boolean factsChanged(
+      List<KnownEntry> since, Optional<StepStatus> decision, long answered) {
+    Set<String> read = factsRead(decision).collect(Collectors.toSet());
+    if (read.isEmpty() || since.stream().allMatch(k -> k.what().answers().isEmpty())) {
+      return false;
+    }
+    Facts then =
+        new CaseJournalIndex(
+                record.all().stream()
+                    .filter(k -> k.place() == answered)
+                    .findFirst()
+                    .orElseThrow()
+                    .entry()
+                    .stamp()
+                    .recorded(),
+                caseFile)
+            .facts();
+    return read.stream().anyMatch(id -> differ(then.of(id).open(), record.facts().of(id).open()));
+  }
+
+  private static boolean differ(Value then, Value now) {
+    return !then.equals(now)
+        && !(then instanceof Value.NotKnown)
+        && !(then instanceof Value.Erased)
+        && !(now instanceof Value.Erased);
+  }
+
+  private Stream<String> factsRead(Optional<StepStatus> decision) {
+    Stream<Criterion> tests = review.type().tests().stream().map(WeightedCriterion::criterion);
+    Stream<Criterion> options =
+        decision.stream()
+            .map(StepStatus::step)
+            .filter(Step.Decision.class::isInstance)
+            .flatMap(step -> ((Step.Decision) step).options().stream())
+            .map(DecisionOption::onlyWhen)
+            .flatMap(Optional::stream);
+    return Stream.concat(tests, options).flatMap(Criterion::factIds);
+  }
+}

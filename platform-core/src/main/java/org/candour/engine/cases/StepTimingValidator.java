@@ -1,0 +1,171 @@
+package org.candour.engine.cases;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.form.Field;
+import org.candour.framework.Framework;
+import org.candour.pathway.DeadlineAnchor;
+import org.candour.pathway.Step;
+import org.candour.pathway.TimeLimit;
+import org.candour.rule.Enforcement;
+import org.candour.rule.Reason;
+import org.candour.rule.Rule;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
+
+/**
+ * Checks whether a step is early or late. Too early may be refused. Too late is only flagged,
+ * except that a plan, which can still be changed, may need a reason.
+ */
+record StepTimingValidator(Framework framework, StepStatus standing, ValidationResult judgement) {
+  private static final String LEFT_OUT =
+      " The date is not repeated here, because it was counted from a personal fact.";
+
+  /** Checks a step completed at this time. */
+  void checkCompleted(EventTime when) {
+    for (StepDeadline due : standing.due()) {
+      checkEarly(due, when, "happened");
+      if (passed(due, when)) {
+        flagLate(due, when);
+      }
+    }
+  }
+
+  /**
+   * Checks a step planned for this time.
+   *
+   * @param input the field that holds the time, for error messages
+   */
+  void checkPlanned(EventTime when, String input) {
+    for (StepDeadline due : standing.due()) {
+      checkEarly(due, when, input);
+      if (passed(due, when)) {
+        tooLate(due, when, input);
+      }
+    }
+  }
+
+  /**
+   * Checks a corrected time. A correction records what happened, so nothing is refused, but a day
+   * that a rule did not allow is flagged so that a correction cannot bypass the rule unnoticed.
+   * Lateness is evident from the date itself.
+   */
+  void checkCorrected(EventTime when) {
+    for (StepDeadline due : standing.due()) {
+      Stream.concat(tooEarly(due, when).stream(), onBlackoutDay(due, when).stream())
+          .forEach(
+              reason ->
+                  judgement.note(
+                      Optional.of(due.rule()),
+                      "Corrected to a day on which the rule does not allow it."
+                          + (usesPersonalFact(due) ? LEFT_OUT : " " + reason.says())));
+    }
+  }
+
+  private static boolean passed(StepDeadline due, EventTime when) {
+    return due.state() != StepDeadline.State.MISSED
+        && due.dueBefore().map(before -> !when.start().isBefore(before)).orElse(false);
+  }
+
+  private void flagLate(StepDeadline due, EventTime when) {
+    String how = usesPersonalFact(due) ? LEFT_OUT : " How the date was counted: " + due.says();
+    if (due.target()) {
+      judgement.note(Optional.of(due.rule()), "Done after its target date." + how);
+    } else {
+      // The amount of lateness would reveal the omitted date.
+      String by =
+          usesPersonalFact(due)
+              ? ""
+              : due.lateAt(when).map(": "::concat).map(l -> l + " late").orElse("");
+      judgement.flagLate(due.rule(), "Done after it was due" + by + "." + how);
+    }
+  }
+
+  private void checkEarly(StepDeadline due, EventTime when, String input) {
+    tooEarly(due, when).ifPresent(reason -> against(due, reason.about(input), "Too early for “"));
+    onBlackoutDay(due, when)
+        .ifPresent(reason -> against(due, reason.about(input), "Not on this day: “"));
+  }
+
+  /** Returns the refusal if the day is a blackout day. */
+  static Optional<Reason> onBlackoutDay(StepDeadline due, EventTime when) {
+    return due.barred()
+        .filter(days -> days.holds(when.day()))
+        .map(
+            days ->
+                Reason.of(
+                        due.rule(),
+                        "happened",
+                        "“"
+                            + due.stepName()
+                            + "” may not be on "
+                            + LondonTime.format(when.day())
+                            + ": not "
+                            + days.words()
+                            + ".")
+                    .withRemedy(
+                        "Choose "
+                            + LondonTime.format(days.firstAllowedFrom(when.day()))
+                            + " or later."));
+  }
+
+  static Optional<Reason> tooEarly(StepDeadline due, EventTime when) {
+    return due.opens()
+        .filter(opens -> opens.tooEarly(when))
+        .map(
+            opens ->
+                Reason.of(
+                        due.rule(),
+                        "happened",
+                        when.words()
+                            + " is too early for “"
+                            + due.stepName()
+                            + "”. The first day is "
+                            + opens.date()
+                            + ".")
+                    .withRemedy("Choose " + opens.date() + " or later."));
+  }
+
+  private void tooLate(StepDeadline due, EventTime when, String input) {
+    String says = when.words() + " is after the date for “" + due.stepName() + "”. " + due.says();
+    if (due.target()) {
+      judgement.note(
+          Optional.of(due.rule()), usesPersonalFact(due) ? "Planned after its target date." : says);
+      return;
+    }
+    Reason reason =
+        Reason.of(overridable(due.rule()), input, says)
+            .withRemedy("Choose an earlier day if you can.");
+    against(due, reason, "Planned after the date for “");
+  }
+
+  private void against(StepDeadline due, Reason reason, String prefix) {
+    judgement.addViolation(
+        reason, usesPersonalFact(due) ? prefix + due.stepName() + "”." + LEFT_OUT : reason.says());
+  }
+
+  /** Lateness is never refused outright: a refusing rule asks for a reason instead. */
+  private static Rule overridable(Rule rule) {
+    return rule.level() == Enforcement.REFUSE ? rule.at(Enforcement.REFUSE_UNLESS_REASON) : rule;
+  }
+
+  private boolean usesPersonalFact(StepDeadline due) {
+    Step step = standing.step();
+    return step.limits().stream()
+        .filter(l -> l.rule().equals(due.rule()))
+        .map(TimeLimit::shape)
+        .flatMap(s -> s.anchors().stream())
+        .flatMap(DeadlineAnchor::parts)
+        .anyMatch(this::usesPersonalFact);
+  }
+
+  private boolean usesPersonalFact(DeadlineAnchor anchor) {
+    return anchor instanceof DeadlineAnchor.FactDate fact
+        && Optional.ofNullable(framework.facts().get(fact.fact()))
+            .map(Field::personal)
+            .orElse(false);
+  }
+}

@@ -1,0 +1,160 @@
+package org.candour.engine.files;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.candour.engine.actions.ActionStatus;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.framework.Framework;
+import org.candour.journal.AttachedFile;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.FileAttached;
+import org.candour.journal.JournalEvent.MeetingFileAttached;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Paper;
+import org.candour.pathway.Step;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Validates attaching a file. Any user who may record facts can attach to the case, and a step's
+ * owner can attach to the step. The business unit can attach anywhere, because it receives files
+ * sent by other routes.
+ */
+public record AttachmentValidator(
+    Authority authority, PersonId person, ValidationResult judgement) {
+
+  /**
+   * Validates an attachment in a case's journal.
+   *
+   * @param outsiderRefusal supplies the refusal if the caller may record nothing in the case
+   */
+  public void validate(
+      FileAttached fileAttached,
+      Assessment now,
+      Framework framework,
+      List<JournalEntry> journal,
+      Supplier<Optional<Reason>> outsiderRefusal) {
+    if (fileAttached.review().isPresent() || fileAttached.step().isPresent()) {
+      onStep(fileAttached, now, framework, outsiderRefusal);
+    } else {
+      judgement.addViolation(outsiderRefusal.get());
+      fileAttached.agency().ifPresent(agency -> judgement.addViolation(notByAgency()));
+    }
+    validateReplacement(fileAttached, fileAttached.file(), journal);
+  }
+
+  /**
+   * Validates an attachment in a body's journal. The caller's authority over its meetings has
+   * already been checked.
+   */
+  public void validate(MeetingFileAttached meetingFileAttached, List<JournalEntry> journal) {
+    validateReplacement(meetingFileAttached, meetingFileAttached.file(), journal);
+  }
+
+  private void onStep(
+      FileAttached fileAttached,
+      Assessment now,
+      Framework framework,
+      Supplier<Optional<Reason>> outsiderRefusal) {
+    Optional<ReviewStatus> review = fileAttached.review().flatMap(now::review);
+    String id = fileAttached.step().orElse("");
+    if (review.isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("review", "This case has no such review.")
+              .withRemedy("Choose one of the reviews of this case."));
+    } else if (id.equals(Paper.REFERRAL)) {
+      judgement.addViolation(outsiderRefusal.get());
+    } else if (now.plan().action(id, review.get().review()).isPresent()) {
+      onAction(fileAttached, now.plan().action(id, review.get().review()).get(), framework);
+    } else {
+      Optional<Step> step = review.get().type().step(id);
+      if (step.isEmpty()) {
+        judgement.addViolation(
+            Reason.integrity("step", "This review has no such step.")
+                .withRemedy("Choose one of the steps of “" + review.get().type().name() + "”."));
+      } else {
+        mayAttach(fileAttached, step.get(), now, framework);
+      }
+    }
+  }
+
+  /** Evidence for an action comes from the agency that owns it. */
+  private void onAction(FileAttached fileAttached, ActionStatus action, Framework framework) {
+    fileAttached.agency().ifPresent(agency -> judgement.addViolation(notByAgency()));
+    if (!authority.isBusinessUnit(person) && !authority.represents(person, action.agency())) {
+      judgement.addViolation(
+          Reason.authority(
+                  "Files on this action are attached by "
+                      + framework.register().agencyName(action.agency())
+                      + " or by the business unit.")
+              .withRemedy("Ask one of them to attach it, or attach it to the case as a whole."));
+    }
+  }
+
+  private void mayAttach(
+      FileAttached fileAttached, Step step, Assessment now, Framework framework) {
+    Owner owner = step.owner();
+    if (owner instanceof Owner.ByAgency) {
+      String agency = fileAttached.agency().orElse("");
+      if (!framework.agencies().containsKey(agency)) {
+        judgement.addViolation(Reason.input("agency", "Say which agency the file is from."));
+        return;
+      }
+      owner = new Owner.OfAgency(agency, framework.register().agencyName(agency));
+    } else if (fileAttached.agency().isPresent()) {
+      judgement.addViolation(notByAgency());
+    }
+    boolean may =
+        authority.isBusinessUnit(person)
+            || owner.isHeldBy(person, authority.day(), authority.seats(framework, now.facts()));
+    if (!may) {
+      judgement.addViolation(
+          Reason.authority(
+                  "Files on “"
+                      + step.name()
+                      + "” are attached by "
+                      + owner.said()
+                      + " or by the business unit.")
+              .withRemedy("Ask one of them to attach it, or attach it to the case as a whole."));
+    }
+  }
+
+  private static Reason notByAgency() {
+    return Reason.input("agency", "This is not answered agency by agency.")
+        .withRemedy("Leave the agency out.");
+  }
+
+  /** A new version must replace a current file attached to the same target. */
+  private void validateReplacement(
+      JournalEvent event, AttachedFile file, List<JournalEntry> journal) {
+    if (file.replaces().isEmpty()) {
+      return;
+    }
+    Optional<KnownEntry> before =
+        KnownEntry.upTo(java.time.Instant.MAX, journal).stream()
+            .filter(known -> known.place() == file.replaces().get())
+            .filter(known -> known.isActive() && targetOf(known.what()).equals(targetOf(event)))
+            .findFirst();
+    if (before.isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("replaces", "There is no such file here to be replaced.")
+              .withRemedy("Choose one of the files here, or attach this one beside them."));
+    }
+  }
+
+  /** Returns the attachment's target, or an empty list if the event attaches nothing. */
+  private static List<Object> targetOf(JournalEvent event) {
+    if (event instanceof FileAttached fileAttached) {
+      return List.of(fileAttached.review(), fileAttached.step(), fileAttached.agency());
+    }
+    return event instanceof MeetingFileAttached meetingFileAttached
+        ? List.of(meetingFileAttached.meeting())
+        : List.of();
+  }
+}

@@ -1,0 +1,108 @@
+package org.candour.engine.meetings;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.body.Body;
+import org.candour.body.Seat;
+import org.candour.body.SeatResolver;
+import org.candour.body.SeatingResult;
+import org.candour.criteria.Facts;
+import org.candour.engine.cases.CaseEventValidator;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.framework.Framework;
+import org.candour.journal.JournalEvent.Arrived;
+import org.candour.rule.Reason;
+
+/**
+ * Validates the capacity in which a person is recorded as arriving. A member needs a seat on the
+ * body for at least one case on the agenda; others may attend without one.
+ */
+record ArrivalValidator(
+    BodyFile bodyFile,
+    Framework framework,
+    Arrived arrived,
+    MeetingStatus meeting,
+    ValidationResult judgement) {
+
+  void validate() {
+    if (meeting.present().stream().anyMatch(a -> a.person().equals(arrived.person()))) {
+      judgement.addViolation(
+          Reason.integrity("person", "That person is already recorded as present.")
+              .withRemedy("If they come in again, record first when they left."));
+    }
+    Set<String> agencies = framework.agencies().keySet();
+    arrived
+        .agency()
+        .filter(a -> !agencies.contains(a))
+        .ifPresent(
+            a ->
+                judgement.addViolation(
+                    CaseEventValidator.unknown(a, "agency", agencies, "agency")));
+    if (arrived.as().seated()) {
+      validateSeat();
+    }
+  }
+
+  private void validateSeat() {
+    Body body = framework.body(bodyFile.body()).orElseThrow();
+    Set<String> seats = body.seats().stream().map(Seat::id).collect(Collectors.toSet());
+    Optional<String> unknown = arrived.seat().filter(s -> !seats.contains(s));
+    if (unknown.isPresent()) {
+      judgement.addViolation(CaseEventValidator.unknown(unknown.get(), "seat", seats, "seat"));
+      return;
+    }
+    LocalDate day = meeting.startsAt().day();
+    SeatResolver seating = new SeatResolver(framework.register(), body, bodyFile.appointments());
+    List<SeatingResult> answers =
+        cases().stream().map(f -> seating.of(arrived.person(), "This person", day, f)).toList();
+    if (answers.stream().noneMatch(this::fits)) {
+      judgement.addViolation(noSeatReason(answers));
+    }
+  }
+
+  private Reason noSeatReason(List<SeatingResult> answers) {
+    SeatingResult nearest =
+        answers.stream().filter(SeatingResult::seated).findFirst().orElse(answers.get(0));
+    String says =
+        nearest.seated()
+            ? "This person has a seat here, but not as "
+                + describeCapacity()
+                + ". "
+                + nearest.says()
+            : nearest.says();
+    String first = meeting.items().isEmpty() ? "Put the case on the agenda first. " : "";
+    return new Reason(
+        Reason.Kind.RULE,
+        says,
+        Optional.of(
+            first
+                + "Record them as invited, presenting or in attendance, or record the appointment"
+                + " first."),
+        Optional.empty(),
+        Optional.of("person"));
+  }
+
+  private String describeCapacity() {
+    return arrived.as().words() + arrived.seat().map(s -> " in that seat").orElse("");
+  }
+
+  private boolean fits(SeatingResult answer) {
+    return answer.offers().stream()
+        .anyMatch(
+            o -> o.as() == arrived.as() && arrived.seat().map(o.seat().id()::equals).orElse(true));
+  }
+
+  private List<Facts> cases() {
+    List<Facts> facts =
+        meeting.items().stream()
+            .map(i -> bodyFile.cases().get(i.caseId()))
+            .filter(Objects::nonNull)
+            .map(BodyFile.CaseSummary::facts)
+            .toList();
+    return facts.isEmpty() ? List.of(Facts.none()) : facts;
+  }
+}

@@ -1,0 +1,271 @@
+package org.candour.engine.meetings;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.engine.files.AttachmentValidator;
+import org.candour.engine.retention.RetentionValidator;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.ErasureValidator;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.framework.Framework;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Arrived;
+import org.candour.journal.JournalEvent.ChairTaken;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.Departed;
+import org.candour.journal.JournalEvent.DutyDone;
+import org.candour.journal.JournalEvent.InterestDeclared;
+import org.candour.journal.JournalEvent.InvitationEnded;
+import org.candour.journal.JournalEvent.Invited;
+import org.candour.journal.JournalEvent.ItemConcluded;
+import org.candour.journal.JournalEvent.ItemListed;
+import org.candour.journal.JournalEvent.MeetingAnswered;
+import org.candour.journal.JournalEvent.MeetingCalled;
+import org.candour.journal.JournalEvent.MeetingCalledOff;
+import org.candour.journal.JournalEvent.MeetingFileAttached;
+import org.candour.journal.JournalEvent.MeetingLinked;
+import org.candour.journal.JournalEvent.MeetingMoved;
+import org.candour.journal.JournalEvent.MinutesAnswered;
+import org.candour.journal.JournalEvent.MinutesSent;
+import org.candour.journal.JournalEvent.OfRecord;
+import org.candour.journal.JournalEvent.ValuesErased;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Validates the events of a body's journal.
+ *
+ * @param framework the version in force on the event's date
+ * @param authority the current authority; permission depends on the present, whatever the event's
+ *     date
+ */
+record BodyEventValidator(
+    BodyFile bodyFile,
+    Framework framework,
+    Authority authority,
+    Proposal proposal,
+    ValidationResult judgement) {
+
+  void validate(JournalEvent event) {
+    DutyValidator duties = new DutyValidator(bodyFile, framework, authority, proposal, judgement);
+    if (event instanceof DutyDone done) {
+      duties.validateDone(done);
+    } else if (event instanceof Corrected corrected && duties.targetsDuty(corrected)) {
+      duties.validateCorrection(corrected);
+    } else if (event instanceof ValuesErased valuesErased) {
+      ErasureValidator.validate(
+          valuesErased, isBusinessUnit(), proposal.basis(), bodyFile.journal(), judgement);
+      if (isBusinessUnit()) {
+        judgement.addViolation(RetentionValidator.heldInBody(valuesErased, bodyFile.journal()));
+      }
+    } else if (event instanceof OfRecord ofRecord) {
+      new RetentionValidator(authority, proposal, judgement).validate(ofRecord, bodyFile.journal());
+    } else if (event instanceof MeetingAnswered meetingAnswered) {
+      meeting(meetingAnswered.meeting(), proposal.now())
+          .ifPresent(m -> invitation(m).validateReply(meetingAnswered));
+    } else if (event instanceof MinutesSent minutesSent) {
+      meeting(minutesSent.meeting(), proposal.now())
+          .ifPresent(m -> minutes(m).validateSent(minutesSent));
+    } else if (event instanceof MinutesAnswered minutesAnswered) {
+      meeting(minutesAnswered.meeting(), proposal.now())
+          .ifPresent(m -> minutes(m).validateResponse(minutesAnswered));
+    } else {
+      validateMeetingEvent(event);
+    }
+  }
+
+  private void validateMeetingEvent(JournalEvent event) {
+    mayRecord(event);
+    if (event instanceof MeetingCalled called) {
+      requireUnusedId(called);
+      times().requireFrameworkInForce(called.startsAt());
+    } else if (event instanceof MeetingMoved moved) {
+      meeting(moved.meeting(), proposal.now()).ifPresent(m -> times().validateMove(moved, m));
+    } else if (event instanceof MeetingCalledOff off) {
+      meeting(off.meeting(), proposal.now()).ifPresent(m -> times().validateCancellation(off, m));
+    } else if (event instanceof MeetingLinked meetingLinked) {
+      meeting(meetingLinked.meeting(), proposal.now())
+          .ifPresent(m -> invitation(m).validateLink(meetingLinked));
+    } else if (event instanceof ItemListed listed) {
+      meeting(listed.meeting()).ifPresent(m -> validateListing(listed, m));
+    } else if (event instanceof MeetingFileAttached file) {
+      meeting(file.meeting(), proposal.now()).ifPresent(m -> validateAttachment(file));
+    } else if (event instanceof Arrived arrived) {
+      meeting(arrived.meeting())
+          .ifPresent(
+              m -> {
+                times().requireMeetingDayReached(m);
+                new ArrivalValidator(bodyFileAtEventTime(), framework, arrived, m, judgement)
+                    .validate();
+              });
+    } else if (event instanceof Departed departed) {
+      meeting(departed.meeting()).ifPresent(m -> requirePresent(departed.person(), m));
+    } else if (event instanceof ChairTaken taken) {
+      meeting(taken.meeting()).ifPresent(m -> requirePresent(taken.person(), m));
+    } else if (event instanceof InterestDeclared interest) {
+      meeting(interest.meeting()).ifPresent(m -> requireItem(interest.item(), m));
+    } else if (event instanceof Invited invited) {
+      meeting(invited.meeting()).ifPresent(m -> validateInvitation(invited, m));
+    } else if (event instanceof InvitationEnded ended) {
+      meeting(ended.meeting()).ifPresent(m -> validateInvitationEnd(ended, m));
+    } else if (event instanceof ItemConcluded concluded) {
+      meeting(concluded.meeting())
+          .ifPresent(
+              m -> {
+                requireItem(concluded.item(), m);
+                times().validateConclusionTime(m);
+              });
+    } else if (event instanceof Corrected corrected) {
+      validateCorrection(corrected);
+    } else {
+      judgement.addViolation(
+          Reason.integrity("what", "That is written in the journal of a case, not of a body."));
+    }
+  }
+
+  private void validateAttachment(MeetingFileAttached meetingFileAttached) {
+    new AttachmentValidator(authority, proposal.by().person(), judgement)
+        .validate(meetingFileAttached, bodyFile.journal());
+  }
+
+  private MeetingInvitationValidator invitation(MeetingStatus meeting) {
+    return new MeetingInvitationValidator(bodyFile, meeting, authority, proposal, judgement);
+  }
+
+  private MinutesValidator minutes(MeetingStatus meeting) {
+    return new MinutesValidator(bodyFile, meeting, authority, proposal, judgement);
+  }
+
+  private MeetingTimeValidator times() {
+    return new MeetingTimeValidator(bodyFile, proposal, judgement);
+  }
+
+  private void requireUnusedId(MeetingCalled called) {
+    if (new MeetingReader(bodyFile, proposal.now()).read(called.meeting()).isPresent()) {
+      judgement.addViolation(Reason.integrity("meeting", "That meeting has already been called."));
+    }
+  }
+
+  /**
+   * Uses the appointments at the time of the event, so that a role given up earlier that day no
+   * longer counts.
+   */
+  private BodyFile bodyFileAtEventTime() {
+    return bodyFile.withAppointments(bodyFile.appointments().at(times().eventTime()));
+  }
+
+  /** Reads the meeting as of the event's time, which for a report may be in the past. */
+  private Optional<MeetingStatus> meeting(String meeting) {
+    return meeting(meeting, times().eventTime());
+  }
+
+  private Optional<MeetingStatus> meeting(String meeting, Instant at) {
+    Optional<MeetingStatus> standing = new MeetingReader(bodyFile, at).read(meeting);
+    if (standing.isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("meeting", "This body has no such meeting.")
+              .withRemedy("Call the meeting first."));
+    } else if (standing.get().calledOff()) {
+      judgement.addViolation(
+          Reason.integrity("meeting", "This meeting was called off.")
+              .withRemedy("Set another meeting, and record it there."));
+    }
+    return standing.filter(m -> !m.calledOff());
+  }
+
+  private void requireItem(String item, MeetingStatus meeting) {
+    if (meeting.item(item).isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("item", "That is not on the agenda of this meeting.")
+              .withRemedy("Put it on the agenda first."));
+    }
+  }
+
+  private void validateInvitation(Invited invited, MeetingStatus meeting) {
+    requireItem(invited.item(), meeting);
+    meeting
+        .item(invited.item())
+        .filter(item -> item.invited().contains(invited.person()))
+        .ifPresent(
+            item ->
+                judgement.addViolation(
+                    Reason.integrity("person", "That person is invited to this item already.")));
+    meeting
+        .item(invited.item())
+        .filter(item -> item.concluded().isPresent())
+        .ifPresent(
+            item ->
+                judgement.addViolation(
+                    Reason.integrity("item", "This item has been concluded already.")));
+  }
+
+  private void validateInvitationEnd(InvitationEnded ended, MeetingStatus meeting) {
+    boolean invited =
+        meeting.item(ended.item()).map(i -> i.invited().contains(ended.person())).orElse(false);
+    if (!invited) {
+      judgement.addViolation(
+          Reason.integrity("person", "That person is not invited to this item."));
+    }
+  }
+
+  private void validateListing(ItemListed listed, MeetingStatus meeting) {
+    boolean twice =
+        meeting.item(listed.item()).isPresent()
+            || meeting.items().stream()
+                .anyMatch(
+                    i ->
+                        i.caseId().equals(listed.caseId())
+                            && i.review().equals(listed.review())
+                            && i.step().equals(listed.step())
+                            && i.concluded().isEmpty());
+    if (twice) {
+      judgement.addViolation(
+          Reason.integrity("item", "This is already on the agenda of the meeting."));
+    }
+  }
+
+  private void requirePresent(PersonId person, MeetingStatus meeting) {
+    if (meeting.present().stream().noneMatch(a -> a.person().equals(person))) {
+      judgement.addViolation(
+          Reason.integrity("person", "That person is not recorded as present at that time.")
+              .withRemedy("Record when they arrived, or check the time."));
+    }
+  }
+
+  private void validateCorrection(Corrected corrected) {
+    Optional<KnownEntry> known =
+        KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
+            .filter(k -> k.place() == corrected.place())
+            .findFirst();
+    boolean may =
+        known.map(k -> k.what() instanceof Arrived || k.what() instanceof ChairTaken).orElse(false);
+    if (!may || !corrected.field().equals(Corrected.WITHDRAWN)) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "place",
+                  "In a body's journal only an arrival, or who took the chair, can be corrected, by"
+                      + " withdrawing it.")
+              .withRemedy("Choose the entry that was wrong."));
+    } else if (known.map(KnownEntry::withdrawn).orElse(false)) {
+      judgement.addViolation(Reason.integrity("place", "That entry has been withdrawn already."));
+    }
+  }
+
+  private boolean isBusinessUnit() {
+    return authority.isBusinessUnit(proposal.by().person());
+  }
+
+  private void mayRecord(JournalEvent event) {
+    boolean self = event instanceof InterestDeclared i && i.person().equals(proposal.by().person());
+    if (!self && !MeetingRecorders.includes(proposal.by().person(), bodyFile.body(), authority)) {
+      judgement.addViolation(
+          Reason.authority(
+                  "Meetings of the "
+                      + framework.body(bodyFile.body()).orElseThrow().name()
+                      + " are kept by the business unit or by its members.")
+              .withRemedy("Ask the business unit to record it."));
+    }
+  }
+}

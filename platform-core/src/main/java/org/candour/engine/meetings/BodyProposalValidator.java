@@ -1,0 +1,65 @@
+package org.candour.engine.meetings;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.EntryFactory;
+import org.candour.engine.ruling.EventTimeRule;
+import org.candour.engine.ruling.OverrideContext;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.Ruling;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.framework.Framework;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.OfRecord;
+import org.candour.journal.JournalEvent.ValuesErased;
+import org.candour.journal.JournalSubject;
+import org.candour.rule.Reason;
+
+/** Validates a proposal for a body's journal: meetings, agendas and attendance. */
+public record BodyProposalValidator(BodyFile bodyFile, Proposal proposal) {
+
+  public Ruling validate() {
+    Optional<Framework> framework = bodyFile.frameworks().on(proposal.happened().day());
+    if (framework.filter(this::hasBody).isEmpty()) {
+      return new Ruling.Refused(
+          List.of(Reason.integrity("body", "This partnership's framework has no such body.")));
+    }
+    List<Reason> refused = new ArrayList<>(EventTimeRule.check(proposal));
+    List<JournalEntry> entries = new ArrayList<>();
+    BodyFile current = bodyFile;
+    Authority authority =
+        Authority.at(proposal.now(), bodyFile.frameworks(), bodyFile.appointments());
+    OverrideContext asking = OverrideContext.of(proposal, authority);
+    for (JournalEvent event : proposal.what()) {
+      ValidationResult judgement = new ValidationResult();
+      new BodyEventValidator(current, framework.get(), authority, proposal, judgement)
+          .validate(event);
+      refused.addAll(judgement.refusals(asking));
+      JournalEntry entry =
+          new EntryFactory(proposal, asking, framework.get(), bodyFile.calendar())
+              .entry(JournalSubject.ofBody(bodyFile.body()), current.journal(), event, judgement);
+      entries.add(entry);
+      current = current.plus(entry);
+    }
+    return refused.isEmpty()
+        ? new Ruling.Admitted(entries)
+        : new Ruling.Refused(refused.stream().distinct().toList());
+  }
+
+  /** Duties that belong to no body are stored in a body journal with no body. */
+  private boolean hasBody(Framework framework) {
+    return bodyFile.body().equals(BodyFile.NO_BODY)
+        ? proposal.what().stream().allMatch(DutyValidator::isAboutDuties)
+        : framework.body(bodyFile.body()).isPresent() || isRetentionOnly();
+  }
+
+  /** Retention and erasure still apply to the meetings of a body that no longer exists. */
+  private boolean isRetentionOnly() {
+    return !bodyFile.journal().isEmpty()
+        && proposal.what().stream()
+            .allMatch(event -> event instanceof OfRecord || event instanceof ValuesErased);
+  }
+}

@@ -1,0 +1,187 @@
+package org.candour.engine.meetings;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.body.frequency.ExpectedOccurrence;
+import org.candour.criteria.Facts;
+import org.candour.engine.cases.CaseEventValidator;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.form.Field;
+import org.candour.form.FieldKind;
+import org.candour.framework.Framework;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.DutyDone;
+import org.candour.journal.JournalEvent.ValuesErased;
+import org.candour.pathway.Owner;
+import org.candour.pathway.RecurringDuty;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+
+/**
+ * Validates recording a duty outside any review as done, and withdrawing such an entry. Lateness is
+ * flagged, never refused.
+ */
+record DutyValidator(
+    BodyFile bodyFile,
+    Framework framework,
+    Authority authority,
+    Proposal proposal,
+    ValidationResult judgement) {
+
+  private static final Field NOTE =
+      new Field(
+          DutyDone.NOTE, "What came of it", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
+
+  /** Returns whether the event is allowed in a journal that belongs to no body. */
+  static boolean isAboutDuties(JournalEvent event) {
+    return event instanceof DutyDone || event instanceof Corrected || event instanceof ValuesErased;
+  }
+
+  void validateDone(DutyDone dutyDone) {
+    Optional<RecurringDuty> duty =
+        Optional.ofNullable(framework.duties().get(dutyDone.duty()))
+            .filter(d -> d.body().orElse(BodyFile.NO_BODY).equals(bodyFile.body()));
+    if (duty.isEmpty()) {
+      judgement.addViolation(
+          CaseEventValidator.unknown(dutyDone.duty(), "duty", framework.duties().keySet(), "duty"));
+      return;
+    }
+    mayDo(duty.get());
+    Optional.ofNullable(dutyDone.answers().get(DutyDone.NOTE))
+        .flatMap(NOTE::validate)
+        .ifPresent(judgement::addViolation);
+    rejectDuplicate(dutyDone, duty.get());
+    flagIfLate(dutyDone, duty.get());
+  }
+
+  private PersonId person() {
+    return proposal.by().person();
+  }
+
+  private boolean isBusinessUnit() {
+    return authority.isBusinessUnit(person());
+  }
+
+  private boolean holds(Owner owner) {
+    return owner.isHeldBy(person(), authority.day(), authority.seats(framework, Facts.none()));
+  }
+
+  /** The owner records the duty, or the business unit reports it on their behalf. */
+  private void mayDo(RecurringDuty duty) {
+    Owner owner = duty.owner();
+    boolean reports = proposal.basis() == EntryBasis.REPORT || owner instanceof Owner.Outside;
+    if (!holds(owner) && !(isBusinessUnit() && reports)) {
+      judgement.addViolation(
+          Reason.authority(
+                  "“"
+                      + duty.name()
+                      + "” is for "
+                      + owner.said()
+                      + ". You hold no post or seat that carries it.")
+              .withRule(duty.rule())
+              .withRemedy(
+                  isBusinessUnit()
+                      ? "If it has already been done, record it as a report with the date."
+                      : "Ask "
+                          + owner.said()
+                          + ", or ask the business unit to record it if it has been done."));
+    }
+  }
+
+  private void rejectDuplicate(DutyDone dutyDone, RecurringDuty duty) {
+    LocalDate day = proposal.happened().day();
+    boolean alreadyRecorded =
+        effectiveEntries()
+            .filter(known -> known.happened().day().equals(day))
+            .anyMatch(
+                known -> known.what() instanceof DutyDone d && d.duty().equals(dutyDone.duty()));
+    if (alreadyRecorded) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "duty",
+                  "“"
+                      + duty.name()
+                      + "” has already been recorded for "
+                      + LondonTime.format(day)
+                      + ".")
+              .withRemedy("If what was recorded is wrong, take that entry back first."));
+    }
+  }
+
+  private Stream<KnownEntry> effectiveEntries() {
+    return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream().filter(KnownEntry::isActive);
+  }
+
+  /** Flags the duty if, according to this journal, it was overdue on the day it was done. */
+  private void flagIfLate(DutyDone dutyDone, RecurringDuty duty) {
+    List<RecurringObligation> before =
+        new RecurringObligationCalculator(
+                framework,
+                DutyHistory.in(bodyFile.body(), bodyFile.journal(), proposal.happened().day()),
+                proposal.happened().day(),
+                bodyFile.calendar())
+            .duties();
+    before.stream()
+        .filter(recurring -> recurring.id().equals(dutyDone.duty()))
+        .map(RecurringObligation::expected)
+        .filter(expected -> expected.state() == ExpectedOccurrence.State.OVERDUE)
+        .forEach(expected -> judgement.flagLate(duty.rule(), expected.says()));
+  }
+
+  /** Returns whether the correction targets a duty entry, or could only be meant for one. */
+  boolean targetsDuty(Corrected corrected) {
+    return bodyFile.body().equals(BodyFile.NO_BODY)
+        || known(corrected).filter(known -> known.what() instanceof DutyDone).isPresent();
+  }
+
+  private Optional<KnownEntry> known(Corrected corrected) {
+    return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
+        .filter(known -> known.place() == corrected.place())
+        .findFirst();
+  }
+
+  void validateCorrection(Corrected corrected) {
+    Optional<KnownEntry> known = known(corrected);
+    if (known.isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("place", "There is no such entry.")
+              .withRemedy("Choose one of the entries."));
+      return;
+    }
+    if (!(known.get().what() instanceof DutyDone)) {
+      judgement.addViolation(
+          Reason.integrity("place", "That entry does not say that a duty was done.")
+              .withRemedy("Choose one that does. What was erased stays erased."));
+      return;
+    }
+    validateCorrection(corrected, known.get());
+  }
+
+  private void validateCorrection(Corrected corrected, KnownEntry known) {
+    if (!corrected.field().equals(Corrected.WITHDRAWN)) {
+      judgement.addViolation(
+          Reason.integrity("field", "That a duty was done can only be taken back whole.")
+              .withRemedy("Take it back, and record it anew as it was."));
+    }
+    if (known.withdrawn()) {
+      judgement.addViolation(Reason.integrity("place", "That entry has been withdrawn already."));
+    }
+    boolean own = known.entry().stamp().by().person().equals(person());
+    boolean belongs = !authority.held().heldBy(person(), authority.day()).isEmpty();
+    if (!isBusinessUnit() && !(own && belongs)) {
+      judgement.addViolation(
+          Reason.authority(
+                  "An entry is taken back by the person who recorded it or by the business unit.")
+              .withRemedy("Ask the business unit to take it back."));
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package org.candour.engine.meetings;
+
+import java.util.Optional;
+import org.candour.criteria.Value;
+import org.candour.engine.meetings.Invitees.Invitee;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEvent.MeetingAnswered;
+import org.candour.journal.JournalEvent.MeetingLinked;
+import org.candour.rule.Reason;
+import org.candour.time.LondonTime;
+
+/** Validates a meeting's joining link and the replies to its invitations. */
+record MeetingInvitationValidator(
+    BodyFile bodyFile,
+    MeetingStatus meeting,
+    Authority authority,
+    Proposal proposal,
+    ValidationResult judgement) {
+
+  void validateLink(MeetingLinked meetingLinked) {
+    Value link = meetingLinked.answers().getOrDefault(MeetingLinked.LINK, new Value.Nil());
+    boolean none = link instanceof Value.NotKnown;
+    if (!none && !(link instanceof Value.Text text && JoiningLink.isValid(text.text()))) {
+      judgement.addViolation(Reason.input(MeetingLinked.LINK, JoiningLink.ASKS));
+    }
+  }
+
+  /**
+   * Invitees reply for themselves. The business unit may record a reply it received, for example by
+   * telephone.
+   */
+  void validateReply(MeetingAnswered meetingAnswered) {
+    boolean unit = authority.isBusinessUnit(proposal.by().person());
+    if (!unit && !meetingAnswered.person().equals(proposal.by().person())) {
+      judgement.addViolation(
+          Reason.authority("People say themselves whether they come.")
+              .withRemedy("Ask them, or the business unit, to record it."));
+    }
+    if (!unit && !proposal.now().isBefore(LondonTime.endOf(meeting.startsAt().day()))) {
+      judgement.addViolation(
+          Reason.integrity("comes", "This meeting is over.")
+              .withRemedy("Ask the business unit to record apologies that it had before."));
+    }
+    Optional<Invitee> invitee = new Invitees(bodyFile, meeting).of(meetingAnswered.person());
+    if (invitee.isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("person", "That person is not invited to this meeting.")
+              .withRemedy("Choose one of those who are."));
+    }
+    if (meetingAnswered.comes() && meetingAnswered.deputy().isPresent()) {
+      judgement.addViolation(
+          Reason.integrity("deputy", "A deputy comes in the place of somebody who does not."));
+    } else if (invitee.isPresent()
+        && meetingAnswered
+            .deputy()
+            .filter(who -> !invitee.get().deputies().contains(who))
+            .isPresent()) {
+      judgement.addViolation(
+          Reason.integrity("deputy", "That person may not take their seat as a deputy.")
+              .withRemedy(
+                  "Choose one of the deputies of that seat. Where the policy allows one, the"
+                      + " business unit can appoint them."));
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package org.candour.engine.meetings;
+
+import java.util.List;
+import org.candour.body.Body;
+import org.candour.body.Seat;
+import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.Deputises;
+import org.candour.body.appointment.Holding;
+import org.candour.body.appointment.HoldsPost;
+import org.candour.body.appointment.HoldsSeat;
+import org.candour.engine.ruling.Authority;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Determines who may record a body's meetings: the business unit and anyone eligible for a seat on
+ * the body.
+ */
+public final class MeetingRecorders {
+  private MeetingRecorders() {}
+
+  /** Returns whether the person is one of them, counting seats that apply only to some cases. */
+  public static boolean includes(PersonId person, String body, Authority authority) {
+    List<Seat> seats =
+        authority.framework().flatMap(f -> f.body(body)).map(Body::seats).orElse(List.of());
+    return authority.isBusinessUnit(person)
+        || authority.held().heldBy(person, authority.day()).stream()
+            .map(Appointment::holding)
+            .anyMatch(holding -> seats.stream().anyMatch(seat -> isOf(body, seat, holding)));
+  }
+
+  private static boolean isOf(String body, Seat seat, Holding holding) {
+    return holding.equals(new HoldsSeat(body, seat.id()))
+        || holding.equals(new Deputises(body, seat.id()))
+        || (holding instanceof HoldsPost post && seat.posts().contains(post.post()));
+  }
+}

@@ -1,0 +1,121 @@
+package org.candour.engine.meetings;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.body.Attendee;
+import org.candour.body.MeetingMode;
+import org.candour.journal.Sitting;
+import org.candour.quorum.QuorumVerdict;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.EventTime;
+
+/**
+ * The status of a body's meeting: who is present, and whether each item is quorate.
+ *
+ * @param startsAt the latest scheduled start
+ * @param calledOff whether it is cancelled
+ * @param chair the person who last took the chair, if they are present
+ */
+public record MeetingStatus(
+    String body,
+    String bodyName,
+    String meeting,
+    EventTime startsAt,
+    MeetingMode mode,
+    boolean calledOff,
+    List<Attendee> present,
+    List<Attendee> left,
+    Optional<PersonId> chair,
+    List<ItemStanding> items) {
+  public MeetingStatus {
+    present = List.copyOf(present);
+    left = List.copyOf(left);
+    items = List.copyOf(items);
+  }
+
+  /** The placeholder for an item's outcome that the viewer may not see yet. */
+  public static final String NOT_SHOWN = "not shown to you yet";
+
+  /** Returns a copy that hides how, and whether, these items were concluded. */
+  public MeetingStatus withholding(Set<String> itemIds) {
+    return new MeetingStatus(
+        body,
+        bodyName,
+        meeting,
+        startsAt,
+        mode,
+        calledOff,
+        present,
+        left,
+        chair,
+        items.stream().map(i -> itemIds.contains(i.item()) ? i.withheld() : i).toList());
+  }
+
+  /** Returns a copy with only these items. */
+  public MeetingStatus only(Set<String> itemIds) {
+    return new MeetingStatus(
+        body,
+        bodyName,
+        meeting,
+        startsAt,
+        mode,
+        calledOff,
+        present,
+        left,
+        chair,
+        items.stream().filter(i -> itemIds.contains(i.item())).toList());
+  }
+
+  /** Returns whether any attendance is recorded. */
+  public boolean attended() {
+    return !present.isEmpty() || !left.isEmpty();
+  }
+
+  public Optional<ItemStanding> item(String id) {
+    return items.stream().filter(i -> i.item().equals(id)).findFirst();
+  }
+
+  /**
+   * The status of one agenda item.
+   *
+   * @param chair a description of who chairs it, or a statement that the framework does not say
+   * @param mayChair the participants who may chair; all of them if the framework does not say
+   * @param underChair the reason, if any, why it cannot be decided under the current chair
+   * @param sitting the snapshot that a decision taken now would rely on
+   * @param invited the people invited to this item, which gives them access to no other
+   */
+  public record ItemStanding(
+      String item,
+      String caseId,
+      String review,
+      String step,
+      QuorumVerdict quorum,
+      String chair,
+      List<PersonId> mayChair,
+      Optional<Reason> underChair,
+      Sitting sitting,
+      Optional<String> concluded,
+      List<PersonId> invited) {
+    public ItemStanding {
+      mayChair = List.copyOf(mayChair);
+      invited = List.copyOf(invited);
+    }
+
+    ItemStanding withheld() {
+      return new ItemStanding(
+          item,
+          caseId,
+          review,
+          step,
+          quorum,
+          chair,
+          mayChair,
+          underChair,
+          sitting,
+          Optional.of(NOT_SHOWN),
+          invited);
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package org.candour.engine.meetings;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.body.Attendee;
+import org.candour.body.appointment.Appointments;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.journal.JournalEvent.ChairTaken;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+
+/** Determines who confirms the minutes of a meeting. */
+public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
+
+  /** Returns everyone who chaired, in order. */
+  public List<PersonId> chaired() {
+    return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
+        .filter(KnownEntry::isActive)
+        .filter(
+            k ->
+                k.what() instanceof ChairTaken chairTaken
+                    && chairTaken.meeting().equals(meeting.meeting()))
+        .map(k -> ((ChairTaken) k.what()).person())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Returns the last chair. If no chair is recorded, or they no longer have a role, returns the
+   * members who attended.
+   */
+  public List<PersonId> at(Instant moment) {
+    Appointments held = bodyFile.appointments().at(moment);
+    List<PersonId> chaired = chaired();
+    Optional<PersonId> chair =
+        Optional.of(chaired)
+            .filter(persons -> !persons.isEmpty())
+            .map(persons -> persons.get(persons.size() - 1))
+            .filter(person -> hasRole(held, person, moment));
+    return chair
+        .map(List::of)
+        .orElseGet(
+            () ->
+                Stream.concat(meeting.present().stream(), meeting.left().stream())
+                    .filter(attendee -> attendee.as().seated())
+                    .map(Attendee::person)
+                    .distinct()
+                    .filter(person -> hasRole(held, person, moment))
+                    .toList());
+  }
+
+  private static boolean hasRole(Appointments held, PersonId person, Instant moment) {
+    return !held.heldBy(person, LondonTime.dayOf(moment)).isEmpty();
+  }
+}

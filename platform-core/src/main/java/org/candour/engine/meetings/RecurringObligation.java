@@ -1,0 +1,14 @@
+package org.candour.engine.meetings;
+
+import org.candour.body.frequency.ExpectedOccurrence;
+import org.candour.rule.Rule;
+
+/**
+ * A recurring meeting or duty outside any review, with its status on a day.
+ *
+ * @param id the id of the body that has to meet, or of the duty
+ * @param owes the code of the responsible party
+ * @param owesName that party's display name
+ */
+public record RecurringObligation(
+    String id, String name, Rule rule, String owes, String owesName, ExpectedOccurrence expected) {}

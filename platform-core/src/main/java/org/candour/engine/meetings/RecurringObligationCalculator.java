@@ -1,0 +1,103 @@
+package org.candour.engine.meetings;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.body.MeetingProgramme;
+import org.candour.body.frequency.ExpectedOccurrence;
+import org.candour.body.frequency.FixedInterval;
+import org.candour.body.frequency.Frequency;
+import org.candour.body.frequency.Occurrences;
+import org.candour.framework.Constitution;
+import org.candour.framework.Framework;
+import org.candour.pathway.RecurringDuty;
+import org.candour.time.WorkingCalendar;
+
+/** Calculates the status of recurring meetings and duties on a day. */
+public record RecurringObligationCalculator(
+    Framework framework, DutyHistory practice, LocalDate day, WorkingCalendar calendar) {
+  public List<RecurringObligation> meetings(String body) {
+    return Optional.ofNullable(framework.bodies().get(body)).stream()
+        .flatMap(
+            constitution ->
+                constitution.meetings().stream().flatMap(rule -> of(constitution, rule).stream()))
+        .filter(this::isKnown)
+        .toList();
+  }
+
+  public List<RecurringObligation> duties() {
+    return framework.duties().values().stream()
+        .flatMap(duty -> of(duty).stream())
+        .filter(this::isKnown)
+        .toList();
+  }
+
+  /** An occurrence due before the history begins is not reported as missed. */
+  private boolean isKnown(RecurringObligation recurring) {
+    ExpectedOccurrence.State state = recurring.expected().state();
+    boolean passed =
+        state == ExpectedOccurrence.State.MISSED || state == ExpectedOccurrence.State.UNUSUAL;
+    return !passed
+        || practice.begins().map(first -> !recurring.expected().by().isBefore(first)).orElse(true);
+  }
+
+  /**
+   * Returns the default start date, which is when the framework takes effect. A rolling frequency
+   * cannot start before the history begins.
+   */
+  private LocalDate defaultStart(Frequency frequency) {
+    LocalDate inForce = framework.inForceFrom();
+    boolean rolling =
+        frequency instanceof FixedInterval fixedInterval
+            && fixedInterval.recurrence().fromTheLast();
+    return rolling ? practice.begins().filter(inForce::isBefore).orElse(inForce) : inForce;
+  }
+
+  private Occurrences occurrences(RecurringDuty duty, Frequency frequency) {
+    return new Occurrences(
+        duty.since().orElse(defaultStart(frequency)),
+        practice.done().getOrDefault(duty.id(), List.of()),
+        practice.occasions(),
+        practice.live(),
+        Occurrences.Labels.DUTY);
+  }
+
+  private List<RecurringObligation> of(RecurringDuty duty) {
+    return duty.frequencies().stream()
+        .flatMap(frequency -> frequency.on(day, occurrences(duty, frequency), calendar).stream())
+        .map(
+            expected ->
+                new RecurringObligation(
+                    duty.id(),
+                    duty.name(),
+                    duty.rule(),
+                    duty.owner().code(),
+                    duty.owner().name(),
+                    expected))
+        .toList();
+  }
+
+  private List<RecurringObligation> of(Constitution constitution, MeetingProgramme programme) {
+    String body = constitution.body().id();
+    List<MeetingProgramme.Held> meetings = practice.meetings().getOrDefault(body, List.of());
+    return programme
+        .on(
+            day,
+            defaultStart(programme.frequency()),
+            meetings,
+            practice.occasions(),
+            practice.live(),
+            calendar)
+        .stream()
+        .map(
+            expected ->
+                new RecurringObligation(
+                    body,
+                    constitution.body().name(),
+                    programme.rule(),
+                    "body:" + body,
+                    constitution.body().name(),
+                    expected))
+        .toList();
+  }
+}

@@ -1,0 +1,244 @@
+package org.candour.engine.people;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.body.Body;
+import org.candour.body.Post;
+import org.candour.body.Seat;
+import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.Deputises;
+import org.candour.body.appointment.HoldsPost;
+import org.candour.body.appointment.HoldsSeat;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.framework.Framework;
+import org.candour.rule.Reason;
+import org.candour.rule.Rule;
+import org.candour.rule.Sentence;
+
+/** Validates an appointment to a post, to a seat or as a seat's deputy. */
+public record AppointmentValidator(Nomination it, ValidationResult judgement) {
+  public void validate() {
+    validateDates();
+    validateAgency();
+    rejectDuplicate();
+    new EligibilityValidator(it, judgement).validateDeclarations();
+    if (proposed().holding() instanceof HoldsPost holds) {
+      post(holds.post());
+    } else if (proposed().holding() instanceof HoldsSeat holds) {
+      seat(holds.body(), holds.seat(), this::member);
+    } else if (proposed().holding() instanceof Deputises holds) {
+      seat(holds.body(), holds.seat(), this::deputy);
+    }
+  }
+
+  private Appointment proposed() {
+    return it.proposed();
+  }
+
+  private Framework framework() {
+    return it.framework();
+  }
+
+  private void validateDates() {
+    if (proposed().until().map(last -> last.isBefore(proposed().from())).orElse(false)) {
+      judgement.addViolation(
+          Reason.input("until", "The last day is before the first.")
+              .withRemedy("Give a last day on or after the first, or leave it open."));
+    }
+  }
+
+  private void validateAgency() {
+    if (!framework().agencies().containsKey(proposed().agency())) {
+      judgement.addViolation(unknown("agency"));
+    }
+  }
+
+  private static Reason unknown(String what) {
+    return Reason.input(what, "This framework has no such " + what + ".")
+        .withRemedy("Choose one that it has.");
+  }
+
+  private void rejectDuplicate() {
+    boolean held =
+        overlapping()
+            .anyMatch(
+                a ->
+                    a.person().equals(proposed().person())
+                        && a.holding().equals(proposed().holding()));
+    if (held) {
+      judgement.addViolation(
+          Reason.integrity("person", "This person already holds it in that time.")
+              .withRemedy("Check the dates, or end the other appointment first."));
+    }
+  }
+
+  private Stream<Appointment> overlapping() {
+    LocalDate last = proposed().until().orElse(LocalDate.MAX);
+    return it.appointments().all().stream()
+        .filter(
+            a ->
+                !a.from().isAfter(last)
+                    && !a.until().orElse(LocalDate.MAX).isBefore(proposed().from()));
+  }
+
+  private void post(String id) {
+    Optional<Post> post = Optional.ofNullable(framework().posts().get(id));
+    if (post.isEmpty()) {
+      judgement.addViolation(unknown("post"));
+      return;
+    }
+    Post otherPost = post.get();
+    otherPost
+        .agency()
+        .filter(agency -> !agency.equals(proposed().agency()))
+        .ifPresent(agency -> of(agency, "The post of " + otherPost.name(), otherPost.rule()));
+    eligible()
+        .validate(otherPost.eligibility(), otherPost.rule(), "the post of " + otherPost.name());
+    validateLinkedSeats(otherPost);
+  }
+
+  /** A post holder also takes the post's seats, so their eligibility rules apply too. */
+  private void validateLinkedSeats(Post post) {
+    framework().bodies().values().stream()
+        .map(c -> c.body())
+        .forEach(
+            body ->
+                body.seats().stream()
+                    .filter(seat -> seat.posts().contains(post.id()))
+                    .forEach(seat -> eligible(body, seat)));
+  }
+
+  /** The checks specific to a member or a deputy. */
+  private interface SeatCheck {
+    void validate(Body body, Seat seat);
+  }
+
+  private void seat(String bodyId, String seatId, SeatCheck check) {
+    Optional<Body> body = framework().body(bodyId);
+    Optional<Seat> seat = body.flatMap(b -> b.seat(seatId));
+    if (seat.isEmpty()) {
+      judgement.addViolation(unknown(body.isEmpty() ? "body" : "seat"));
+      return;
+    }
+    Body otherBody = body.orElseThrow();
+    seat.get()
+        .agency()
+        .filter(agency -> !agency.equals(proposed().agency()))
+        .ifPresent(
+            agency ->
+                of(
+                    agency,
+                    Sentence.capitalise(named(otherBody, seat.get())),
+                    otherBody.ruleOf(seat.get())));
+    check.validate(otherBody, seat.get());
+    eligible(otherBody, seat.get());
+  }
+
+  private void of(String agency, String what, Optional<Rule> rule) {
+    judgement.addViolation(
+        refusal(
+            rule,
+            "agency",
+            what + " is for people of " + framework().register().agencyName(agency) + ".",
+            "Appoint somebody of that agency."));
+  }
+
+  private void member(Body body, Seat seat) {
+    if (!seat.posts().isEmpty()) {
+      requireLinkedPost(body, seat);
+    } else if (full(body, seat)) {
+      judgement.addViolation(
+          refusal(
+              body.ruleOf(seat),
+              "seat",
+              Sentence.capitalise(named(body, seat)) + " is full: " + places(seat) + ".",
+              "End an appointment to it first, or begin this one later."));
+    }
+  }
+
+  private static String places(Seat seat) {
+    return seat.places() == 1
+        ? "it has one place, and that is taken"
+        : "it has " + seat.places() + " places, and all are taken";
+  }
+
+  private void requireLinkedPost(Body body, Seat seat) {
+    boolean holds =
+        seat.posts().stream()
+            .anyMatch(it.appointments().postsOf(proposed().person(), proposed().from())::contains);
+    if (!holds) {
+      judgement.addViolation(
+          refusal(
+              body.ruleOf(seat),
+              "seat",
+              Sentence.capitalise(named(body, seat))
+                  + " goes with the post of "
+                  + Sentence.or(
+                      seat.posts().stream().map(framework().register()::postName).toList())
+                  + ", which this person does not hold on the first day.",
+              "Appoint whoever holds the post."));
+    }
+  }
+
+  /** Returns whether others fill all the seat's places on any day of the appointment. */
+  private boolean full(Body body, Seat seat) {
+    List<Appointment> others =
+        overlapping()
+            .filter(a -> a.holding().equals(new HoldsSeat(body.id(), seat.id())))
+            .filter(a -> !a.person().equals(proposed().person()))
+            .toList();
+    return Stream.concat(Stream.of(proposed().from()), others.stream().map(Appointment::from))
+        .filter(proposed()::isActiveOn)
+        .anyMatch(
+            day ->
+                others.stream()
+                        .filter(a -> a.isActiveThroughout(day))
+                        .map(Appointment::person)
+                        .distinct()
+                        .count()
+                    >= seat.places());
+  }
+
+  private void deputy(Body body, Seat seat) {
+    if (!seat.deputyAllowed()) {
+      judgement.addViolation(
+          refusal(
+              body.ruleOf(seat),
+              "seat",
+              Sentence.capitalise(named(body, seat)) + " may not be taken by a deputy.",
+              "Appoint a member."));
+    }
+    boolean member =
+        overlapping()
+            .filter(a -> a.person().equals(proposed().person()))
+            .anyMatch(
+                a ->
+                    a.holding().equals(new HoldsSeat(body.id(), seat.id()))
+                        || (a.holding() instanceof HoldsPost post
+                            && seat.posts().contains(post.post())));
+    if (member) {
+      judgement.addViolation(
+          Reason.integrity("person", "A deputy is somebody else than the member.")
+              .withRemedy("Name another person."));
+    }
+  }
+
+  private void eligible(Body body, Seat seat) {
+    eligible().validate(body.eligibility(), body.rule(), named(body, seat));
+    eligible().validate(seat.eligibility(), body.ruleOf(seat), named(body, seat));
+  }
+
+  private EligibilityValidator eligible() {
+    return new EligibilityValidator(it, judgement);
+  }
+
+  private static String named(Body body, Seat seat) {
+    return "the seat “" + seat.name() + "” of " + body.name();
+  }
+
+  static Reason refusal(Optional<Rule> rule, String field, String says, String remedy) {
+    return new Reason(Reason.Kind.RULE, says, Optional.of(remedy), rule, Optional.of(field));
+  }
+}

@@ -1,0 +1,122 @@
+package org.candour.engine.people;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.body.Eligibility;
+import org.candour.body.Exclusion;
+import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.Deputises;
+import org.candour.criteria.Answer;
+import org.candour.criteria.Finding;
+import org.candour.criteria.Value;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.form.Field;
+import org.candour.rule.Reason;
+import org.candour.rule.Rule;
+import org.candour.rule.Sentence;
+
+/** Validates a person's eligibility for an appointment, from their declarations and other roles. */
+record EligibilityValidator(Nomination it, ValidationResult judgement) {
+  /** Checks that each declaration is a valid answer to a question that the framework asks. */
+  void validateDeclarations() {
+    it.declared()
+        .values()
+        .forEach(
+            (id, value) -> {
+              Field field = it.framework().appointmentAsks().get(id);
+              judgement.addViolation(
+                  field == null
+                      ? Optional.of(Reason.input(id, "This framework does not ask that."))
+                      : field.validate(value));
+            });
+  }
+
+  /**
+   * Validates one set of eligibility requirements.
+   *
+   * @param what the role, such as "the post of reviewer"
+   */
+  void validate(Eligibility asked, Optional<Rule> rule, String what) {
+    asked.asks().forEach(id -> requireAnswer(id, rule));
+    asked.notIf().stream()
+        .filter(exclusion -> !exclusion.deputiesOnly() || asDeputy())
+        .forEach(exclusion -> checkExclusion(exclusion, exclusion.rule().or(() -> rule), what));
+  }
+
+  private boolean asDeputy() {
+    return it.proposed().holding() instanceof Deputises;
+  }
+
+  private void requireAnswer(String id, Optional<Rule> rule) {
+    if (it.declared().of(id) instanceof Value.NotKnown) {
+      judgement.addViolation(unanswered(id, rule));
+    }
+  }
+
+  private void checkExclusion(Exclusion exclusion, Optional<Rule> rule, String what) {
+    if (exclusion instanceof Exclusion.WorksForOne worksForOne) {
+      worksFor(worksForOne, rule, what);
+    } else if (exclusion instanceof Exclusion.Declared declared) {
+      validateDeclarations(declared, rule, what);
+    }
+  }
+
+  private void validateDeclarations(
+      Exclusion.Declared exclusion, Optional<Rule> rule, String what) {
+    Finding finding = exclusion.when().evaluate(it.declared());
+    if (finding.answer() == Answer.YES) {
+      judgement.addViolation(
+          AppointmentValidator.refusal(
+              rule,
+              "person",
+              "This person may not hold "
+                  + what
+                  + ": "
+                  + Sentence.and(finding.because(Answer.YES))
+                  + ".",
+              "Appoint somebody else."));
+    } else if (finding.answer() == Answer.NOT_KNOWN) {
+      exclusion
+          .when()
+          .factIds()
+          .distinct()
+          .filter(id -> it.declared().of(id) instanceof Value.NotKnown)
+          .forEach(id -> judgement.addViolation(unanswered(id, rule)));
+    }
+  }
+
+  private Reason unanswered(String id, Optional<Rule> rule) {
+    Field field = it.framework().appointmentAsks().get(id);
+    Reason reason =
+        Reason.input(id, "“" + (field == null ? id : field.label()) + "” must be answered first.")
+            .withRemedy("Answer it before the appointment.");
+    return rule.map(reason::withRule).orElse(reason);
+  }
+
+  private void worksFor(Exclusion.WorksForOne worksForOne, Optional<Rule> rule, String what) {
+    boolean works =
+        agencies()
+            .anyMatch(
+                agency -> it.framework().register().tagsOf(agency).contains(worksForOne.tag()));
+    if (works) {
+      judgement.addViolation(
+          AppointmentValidator.refusal(
+              rule,
+              "person",
+              "This person may not hold "
+                  + what
+                  + ": they hold something for "
+                  + worksForOne.label()
+                  + ".",
+              "Appoint somebody who is independent of it."));
+    }
+  }
+
+  /** Returns the agencies that the person acts for on the first day, plus the proposed one. */
+  private Stream<String> agencies() {
+    Appointment proposed = it.proposed();
+    return Stream.concat(
+        it.appointments().agenciesOf(proposed.person(), proposed.from()).stream(),
+        Stream.of(proposed.agency()));
+  }
+}

@@ -1,0 +1,286 @@
+package org.candour.engine.people;
+
+import java.util.Optional;
+import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.CoverPeriod;
+import org.candour.criteria.Value;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.AccountConfirmationRequested;
+import org.candour.journal.JournalEvent.AccountConfirmed;
+import org.candour.journal.JournalEvent.AccountDeclined;
+import org.candour.journal.JournalEvent.Appointed;
+import org.candour.journal.JournalEvent.HowToReach;
+import org.candour.journal.JournalEvent.InvitationAccepted;
+import org.candour.journal.JournalEvent.InvitationWithdrawn;
+import org.candour.journal.JournalEvent.PersonInvited;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+
+/** Validates invitations, their acceptance and contact details. */
+record InvitedPersonValidator(PeopleContext context, ValidationResult judgement) {
+  private static final String PERSON = "person";
+  private static final String ADDRESS = "address";
+  private static final String REQUEST = "request";
+
+  /** Validates the event if it is one of these, and returns whether it was. */
+  boolean validateIfHandled(JournalEvent event) {
+    if (event instanceof PersonInvited personInvited) {
+      judgement.addViolation(context.checkMayManagePeople());
+      requirePendingInvitation(personInvited.person());
+      validateAddress(personInvited.person());
+    } else if (event instanceof InvitationWithdrawn invitationWithdrawn) {
+      judgement.addViolation(context.checkMayManagePeople());
+      requirePendingInvitation(invitationWithdrawn.person());
+    } else if (event instanceof InvitationAccepted invitationAccepted) {
+      validateAcceptance(invitationAccepted);
+    } else if (event instanceof AccountConfirmationRequested request) {
+      linkUsed(request.invited(), request.person());
+    } else if (event instanceof AccountConfirmed confirmed) {
+      decidable(confirmed.request()).ifPresent(this::confirmable);
+    } else if (event instanceof AccountDeclined declined) {
+      decidable(declined.request());
+    } else if (event instanceof HowToReach howToReach) {
+      validateContactDetails(howToReach);
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  /** Returns whether the person has a pending invitation, or is being invited in this proposal. */
+  boolean isInvited(PersonId person) {
+    return roster()
+        .invitation(person)
+        .map(InvitedPerson::isPending)
+        .orElseGet(
+            () ->
+                InvitedPerson.isProvisional(person)
+                    && context.proposal().what().contains(new PersonInvited(person)));
+  }
+
+  /** Returns the refusal if the id is not a valid account id. */
+  static Optional<Reason> checkAccountId(PersonId person) {
+    return person.value().matches("[!-~]{1,80}")
+        ? Optional.empty()
+        : Optional.of(
+            Reason.input(
+                    PERSON,
+                    "What the sign-in calls a person has 1 to 80 letters, digits or signs without"
+                        + " spaces.")
+                .withRemedy("Copy it from the sign-in service."));
+  }
+
+  private Roster roster() {
+    return context.roster();
+  }
+
+  private void requirePendingInvitation(PersonId person) {
+    if (!isInvited(person)) {
+      judgement.addViolation(
+          Reason.integrity(PERSON, "This person is not invited, or has come in since.")
+              .withRemedy("Look at the people again."));
+    }
+  }
+
+  /** An email address identifies one person; a second invitation would create a duplicate. */
+  private void validateAddress(PersonId person) {
+    Optional<String> address = roster().address(person);
+    if (address.isEmpty()) {
+      judgement.addViolation(
+          Reason.input(ADDRESS, "Enter their work email address.")
+              .withRemedy("The invitation is for whoever has it."));
+      return;
+    }
+    roster().people().stream()
+        .filter(other -> !other.equals(person))
+        .filter(
+            other ->
+                roster()
+                    .address(other)
+                    .filter(otherAddress -> otherAddress.equalsIgnoreCase(address.get()))
+                    .isPresent())
+        .findFirst()
+        .ifPresent(
+            other ->
+                judgement.addViolation(addressTaken(other), "Somebody else has this address."));
+  }
+
+  private Reason addressTaken(PersonId other) {
+    String name =
+        Optional.ofNullable(roster().names().get(other)).map(Value::words).orElse("Somebody");
+    Optional<InvitedPerson> invited = roster().invitation(other);
+    if (invited.isPresent()) {
+      return Reason.integrity(
+              ADDRESS,
+              name
+                  + " was invited by this address on "
+                  + LondonTime.format(LondonTime.dayOf(invited.get().since()))
+                  + ".")
+          .withRemedy("Send that invitation again, on the page of people.");
+    }
+    boolean holds =
+        !roster().appointments().at(context.now()).heldBy(other, context.today()).isEmpty();
+    return Reason.integrity(
+            ADDRESS,
+            holds ? name + " has this address." : name + ", who has left, had this address.")
+        .withRemedy(
+            holds
+                ? "If you mean them, appoint them on their page. If not, check the address."
+                : "If you mean them, appoint them on their page: they sign in as before. If"
+                    + " somebody else has it now, take it away there first.");
+  }
+
+  /** An account accepts for itself, unless the business unit has just confirmed it. */
+  private void validateAcceptance(InvitationAccepted accepted) {
+    boolean confirmed =
+        roster()
+            .accountRequest(accepted.invited(), accepted.person())
+            .filter(
+                request ->
+                    context.proposal().what().contains(new AccountConfirmed(request.place())))
+            .isPresent();
+    if (!confirmed) {
+      linkUsed(accepted.invited(), accepted.person());
+    }
+  }
+
+  /**
+   * The checks on any account that uses a link, whether it is accepted at once or has to wait. An
+   * account that already has a role here is another person, and nobody gives themself a role by an
+   * invitation that they made.
+   */
+  private void linkUsed(PersonId invitee, PersonId account) {
+    judgement.addViolation(checkAccountId(account));
+    if (!context.isCaller(account)) {
+      judgement.addViolation(Reason.authority("Nobody comes in for somebody else."));
+    }
+    Optional<InvitedPerson> invited = roster().invitation(invitee);
+    if (invited.filter(InvitedPerson::isPending).isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("invited", "This invitation has been used or withdrawn."));
+    } else if (!context.now().isBefore(invited.get().until())) {
+      judgement.addViolation(Reason.integrity("invited", "This invitation has ended."));
+    }
+    if (hasRole(account)) {
+      judgement.addViolation(
+          Reason.integrity(PERSON, "You hold something in this partnership already.")
+              .withRemedy(
+                  "If the link is for somebody else, hand it on: it still works. If it is for you,"
+                      + " ask the business unit to appoint you on your own page."));
+    } else if (madeInvitation(account, invitee)) {
+      judgement.addViolation(
+          Reason.authority("You made this invitation, and nobody appoints themself.")
+              .withRemedy("Hand the link to the person it is for. It still works."));
+    }
+  }
+
+  /** The request, if it is pending and the caller may decide it. */
+  private Optional<AccountRequest> decidable(long place) {
+    if (!context.isBusinessUnit()) {
+      judgement.addViolation(
+          Reason.authority("Only the business unit can confirm or decline an account.")
+              .withRemedy("Ask the business unit to decide."));
+      return Optional.empty();
+    }
+    Optional<AccountRequest> request =
+        roster().accountRequest(place).filter(AccountRequest::isPending);
+    if (request.isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity(REQUEST, "This account is not waiting for confirmation.")
+              .withRemedy(
+                  "A colleague may have decided, or the invitation may have been accepted or"
+                      + " withdrawn. Check the history on the People page."));
+    }
+    return request;
+  }
+
+  /** The account may have been given a role while it waited, so the checks on it are repeated. */
+  private void confirmable(AccountRequest request) {
+    if (isCallersOwn(request)) {
+      judgement.addViolation(
+          Reason.authority("You cannot confirm your own account, or one with your email address.")
+              .withRemedy("Ask a colleague in the business unit to decide."));
+    } else if (hasRole(request.account())) {
+      judgement.addViolation(
+          Reason.integrity(REQUEST, "This account already has a role in the partnership.")
+              .withRemedy(
+                  "Decline it. If that person needs another role, appoint them on their page."));
+    } else if (madeInvitation(request.account(), request.invited())) {
+      judgement.addViolation(
+          Reason.authority("This account made the invitation, so it cannot accept it.")
+              .withRemedy("Decline it."));
+    }
+  }
+
+  private boolean isCallersOwn(AccountRequest request) {
+    Optional<String> callersAddress = roster().address(context.proposal().by().person());
+    return context.isCaller(request.account())
+        || callersAddress
+            .flatMap(
+                own -> request.address().filter(address -> WorkEmailValidator.same(own, address)))
+            .isPresent();
+  }
+
+  private boolean madeInvitation(PersonId account, PersonId invitee) {
+    return context.soFar().journal().stream()
+        .filter(entry -> entry.stamp().by().person().equals(account))
+        .anyMatch(entry -> issuedByAcceptor(entry, invitee));
+  }
+
+  /** Returns whether the person has a role today or later. */
+  private boolean hasRole(PersonId person) {
+    return roster().appointments().at(context.now()).all().stream()
+        .filter(held -> held.person().equals(person))
+        .anyMatch(this::hasNotEnded);
+  }
+
+  private boolean hasNotEnded(Appointment held) {
+    return held.until().map(last -> !last.isBefore(context.today())).orElse(true);
+  }
+
+  private static boolean issuedByAcceptor(JournalEntry entry, PersonId invitee) {
+    return (entry.what() instanceof PersonInvited invited && invited.person().equals(invitee))
+        || (entry.what() instanceof Appointed made && made.person().equals(invitee));
+  }
+
+  private void validateContactDetails(HowToReach howToReach) {
+    if (!context.isCaller(howToReach.person())) {
+      judgement.addViolation(context.checkMayManagePeople());
+    }
+    if (!roster().people().contains(howToReach.person())) {
+      judgement.addViolation(Reason.integrity(PERSON, "This partnership knows nobody by that id."));
+    }
+    ContactDetails reach = ContactDetails.of(howToReach.answers());
+    reach
+        .telephone()
+        .filter(number -> !ContactDetails.isTelephoneNumber(number))
+        .ifPresent(
+            wrong ->
+                judgement.addViolation(
+                    Reason.input(
+                        HowToReach.TELEPHONE,
+                        "Enter a telephone number, like 01632 960 001 or 07700 900 982.")));
+    reach.cover().ifPresent(cover -> validateCover(howToReach.person(), cover));
+  }
+
+  private void validateCover(PersonId person, CoverPeriod cover) {
+    if (cover.by().equals(person)) {
+      judgement.addViolation(
+          Reason.input(HowToReach.COVERED_BY, "Choose somebody else: nobody covers for themself."));
+    } else if (!hasRole(cover.by())) {
+      judgement.addViolation(
+          Reason.input(
+              HowToReach.COVERED_BY, "Choose somebody who holds something in this partnership."));
+    }
+    if (cover.until().isBefore(cover.from())) {
+      judgement.addViolation(
+          Reason.input(HowToReach.COVERED_UNTIL, "The last day must be on or after the first."));
+    } else if (cover.until().isBefore(context.today())) {
+      judgement.addViolation(
+          Reason.input(HowToReach.COVERED_UNTIL, "The last day must be today or later."));
+    }
+  }
+}

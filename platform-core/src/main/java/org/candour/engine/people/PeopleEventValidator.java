@@ -1,0 +1,304 @@
+package org.candour.engine.people;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.Appointments;
+import org.candour.body.appointment.Holding;
+import org.candour.criteria.Facts;
+import org.candour.criteria.Value;
+import org.candour.engine.cases.ReferralValidator;
+import org.candour.engine.retention.RetentionValidator;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.ErasureValidator;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.form.Field;
+import org.candour.form.FieldKind;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Appointed;
+import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.DaysAnswered;
+import org.candour.journal.JournalEvent.DaysClosed;
+import org.candour.journal.JournalEvent.DaysOpened;
+import org.candour.journal.JournalEvent.OfRecord;
+import org.candour.journal.JournalEvent.PersonNamed;
+import org.candour.journal.JournalEvent.ProgramTold;
+import org.candour.journal.JournalEvent.SampleDrawn;
+import org.candour.journal.JournalEvent.ValuesErased;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+
+/** Validates the events of a partnership's own journal. */
+record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
+  private static final Field NAME =
+      new Field(PersonNamed.NAME, "Name", Optional.empty(), FieldKind.TEXT, List.of(), true);
+
+  void validate(JournalEvent event) {
+    if (event instanceof PersonNamed personNamed) {
+      validatePerson(personNamed);
+    } else if (event instanceof Appointed appointed) {
+      validateAppointment(appointed);
+    } else if (event instanceof AppointmentEnded appointmentEnded) {
+      validateEnd(appointmentEnded);
+    } else if (event instanceof ProgramTold) {
+      if (!context.isBusinessUnit()) {
+        judgement.addViolation(
+            Reason.authority("Whether another program is told is up to the business unit.")
+                .withRemedy("Ask the business unit to do it."));
+      }
+    } else if (event instanceof SampleDrawn sampleDrawn) {
+      SampleValidator.validate(sampleDrawn, context, judgement);
+    } else if (event instanceof DaysClosed
+        || event instanceof DaysOpened
+        || event instanceof DaysAnswered) {
+      context.closureValidator().validate(event, judgement);
+    } else if (event instanceof ValuesErased valuesErased) {
+      ErasureValidator.validate(
+          valuesErased,
+          context.isBusinessUnit(),
+          context.proposal().basis(),
+          context.soFar().journal(),
+          judgement);
+      if (context.isBusinessUnit()) {
+        RetentionValidator.heldAmong(valuesErased, people().entries().values())
+            .forEach(judgement::addViolation);
+      }
+    } else if (event instanceof OfRecord ofRecord) {
+      new RetentionValidator(context.authority(), context.proposal(), judgement)
+          .validate(
+              ofRecord,
+              policy ->
+                  ofRecord.person().flatMap(person -> people().retentionStatus(person, policy)));
+    } else if (event instanceof Corrected corrected) {
+      validateWithdrawal(corrected);
+    } else if (!new InvitedPersonValidator(context, judgement).validateIfHandled(event)
+        && !new PolicyChangeValidator(context, judgement).validateIfHandled(event)) {
+      judgement.addViolation(
+          Reason.integrity("what", "That is written in the journal of a case or of a body."));
+    }
+  }
+
+  private PersonRecords people() {
+    return PersonRecords.in(context.soFar().journal());
+  }
+
+  private void validatePerson(PersonNamed personNamed) {
+    judgement.addViolation(context.checkMayManagePeople());
+    Value name = personNamed.answers().getOrDefault(PersonNamed.NAME, new Value.NotKnown()).open();
+    if (!(name instanceof Value.Text text) || text.text().isBlank()) {
+      judgement.addViolation(Reason.input(PersonNamed.NAME, "Give the person's name."));
+    } else {
+      judgement.addViolation(NAME.validate(name));
+    }
+    Value address =
+        personNamed.answers().getOrDefault(PersonNamed.ADDRESS, new Value.NotKnown()).open();
+    if (address instanceof Value.Text text && !WorkEmailValidator.isValid(text.text())) {
+      judgement.addViolation(
+          Reason.input(PersonNamed.ADDRESS, WorkEmailValidator.WRONG)
+              .withRemedy("Copy it from a mail of theirs, without the name."));
+    }
+    if (!new InvitedPersonValidator(context, judgement).isInvited(personNamed.person())) {
+      judgement.addViolation(InvitedPersonValidator.checkAccountId(personNamed.person()));
+    }
+  }
+
+  private void validateAppointment(Appointed appointed) {
+    judgement.addViolation(context.checkMayAppoint(appointed.holding()));
+    judgement.addViolation(checkNotSelf(appointed.person()));
+    Roster roster = context.roster();
+    if (!roster.knows(appointed.person())) {
+      judgement.addViolation(
+          Reason.integrity("person", "This partnership knows nobody by that id.")
+              .withRemedy("Check the id, or add the person first."));
+    }
+    if (roster.appointment(appointed.appointment()).isPresent()) {
+      judgement.addViolation(
+          Reason.integrity("appointment", "There is such an appointment already."));
+    }
+    if (context.before().founding() && !context.authority().isBusinessUnit(appointed.holding())) {
+      judgement.addViolation(
+          Reason.authority("The first people of a partnership hold a post of its business unit.")
+              .withRemedy("They appoint everybody else."));
+    }
+    Appointment proposed =
+        new Appointment(
+            appointed.person(),
+            appointed.agency(),
+            appointed.holding(),
+            appointed.from(),
+            appointed.until());
+    checkAgainstFramework(
+        roster.includingReservedExcept(Optional.empty()), proposed, appointed.answers());
+    flagIfLate(appointed.from(), "It began on ");
+  }
+
+  /** Validates the appointment against the framework and the other current appointments. */
+  private void checkAgainstFramework(
+      Appointments others, Appointment proposed, Map<String, Value> declared) {
+    Map<String, Value> answers = new HashMap<>(declared);
+    answers.remove(ReferralValidator.WHY);
+    Nomination nomination =
+        new Nomination(
+            context.framework(), others, proposed, new Facts(answers), context.proposal().why());
+    new AppointmentValidator(nomination, judgement).validate();
+  }
+
+  private Optional<Reason> checkNotSelf(PersonId person) {
+    return context.isCaller(person)
+        ? Optional.of(
+            Reason.authority("Nobody appoints themself, nor makes their own appointment longer.")
+                .withRemedy("Ask somebody else of the business unit to do it."))
+        : Optional.empty();
+  }
+
+  /** Late recording is flagged, never refused. It gives no authority for earlier acts. */
+  private void flagIfLate(LocalDate day, String began) {
+    if (day.isBefore(context.today())) {
+      judgement.flagLate(
+          began
+              + LondonTime.format(day)
+              + " and was recorded on "
+              + LondonTime.format(context.today())
+              + ".");
+    }
+  }
+
+  private Optional<AppointmentStatus> requireAppointment(String id) {
+    Optional<AppointmentStatus> held = context.roster().appointment(id).filter(h -> !h.withdrawn());
+    if (held.isEmpty()) {
+      judgement.addViolation(
+          Reason.integrity("appointment", "This partnership has made no such appointment.")
+              .withRemedy("Choose one of the appointments of this partnership."));
+    }
+    return held;
+  }
+
+  private void validateEnd(AppointmentEnded appointmentEnded) {
+    requireAppointment(appointmentEnded.appointment())
+        .ifPresent(
+            held -> {
+              judgement.addViolation(mayEnd(held.appointment().holding()));
+              validateEndDate(appointmentEnded, held.appointment());
+              flagIfLate(appointmentEnded.until(), "It ended on ");
+              requireBusinessUnitRemains(
+                  held,
+                  appointmentEnded.atOnce() || appointmentEnded.until().isBefore(context.today())
+                      ? context.today()
+                      : appointmentEnded.until().plusDays(1));
+            });
+  }
+
+  /** The business unit may always end an appointment. */
+  private Optional<Reason> mayEnd(Holding holding) {
+    return context.isBusinessUnit() ? Optional.empty() : context.checkMayAppoint(holding);
+  }
+
+  private void validateEndDate(AppointmentEnded appointmentEnded, Appointment held) {
+    if (appointmentEnded.until().isBefore(held.from())) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "until",
+                  "It begins on "
+                      + LondonTime.format(held.from())
+                      + ", so it cannot end on "
+                      + LondonTime.format(appointmentEnded.until())
+                      + ".")
+              .withRemedy("If it should never have been made, withdraw it."));
+    } else if (appointmentEnded.atOnce()
+        ? over(held)
+        : held.until().filter(u -> !appointmentEnded.until().isBefore(u)).isPresent()) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "until",
+                  "It ends on "
+                      + held.until().map(LondonTime::format).orElse("that day")
+                      + " already.")
+              .withRemedy(
+                  "Choose an earlier day. To make it longer, appoint again from the day after."));
+    }
+    if (appointmentEnded.atOnce() && !appointmentEnded.until().equals(context.today())) {
+      judgement.addViolation(
+          Reason.integrity("until", "What ends at once ends today.")
+              .withRemedy("Leave the day out, or give the last day."));
+    }
+  }
+
+  private boolean over(Appointment held) {
+    return !held.isActiveAt(context.now()) && held.from().compareTo(context.today()) <= 0;
+  }
+
+  /** The business unit must never be left empty, or no one could appoint a successor. */
+  private void requireBusinessUnitRemains(AppointmentStatus held, LocalDate day) {
+    Authority authority = context.authority();
+    if (!authority.isBusinessUnit(held.appointment().holding())) {
+      return;
+    }
+    boolean others =
+        context.roster().appointmentsExcept(Optional.of(held.id())).at(context.now()).all().stream()
+            .anyMatch(a -> authority.isBusinessUnit(a.holding()) && a.isActiveOn(day));
+    if (!others) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "appointment",
+                  "Then nobody would hold a post of the business unit on "
+                      + LondonTime.format(day)
+                      + ", and nobody could appoint anybody.")
+              .withRemedy("Appoint somebody else to a post of the business unit first."));
+    }
+  }
+
+  private void validateWithdrawal(Corrected corrected) {
+    Optional<KnownEntry> known =
+        KnownEntry.upTo(Instant.MAX, context.soFar().journal()).stream()
+            .filter(k -> k.place() == corrected.place())
+            .findFirst();
+    boolean may =
+        known
+            .map(k -> k.what() instanceof Appointed || k.what() instanceof AppointmentEnded)
+            .orElse(false);
+    if (!may || !corrected.field().equals(Corrected.WITHDRAWN)) {
+      judgement.addViolation(
+          Reason.integrity(
+                  "place",
+                  "In the journal of a partnership only an appointment, or its end, can be"
+                      + " corrected, by withdrawing it.")
+              .withRemedy(
+                  "Choose the entry that was wrong, withdraw it and record what is right."));
+    } else if (known.get().withdrawn()) {
+      judgement.addViolation(Reason.integrity("place", "That entry has been withdrawn already."));
+    } else if (known.get().what() instanceof Appointed made) {
+      validateAppointmentWithdrawal(made);
+    } else {
+      validateRestoration(corrected.place(), (AppointmentEnded) known.get().what());
+    }
+  }
+
+  private void validateAppointmentWithdrawal(Appointed made) {
+    judgement.addViolation(mayEnd(made.holding()));
+    requireAppointment(made.appointment())
+        .ifPresent(held -> requireBusinessUnitRemains(held, context.today()));
+  }
+
+  /** Withdrawing its end restores an appointment, which is validated as if it were new. */
+  private void validateRestoration(long place, AppointmentEnded end) {
+    requireAppointment(end.appointment())
+        .ifPresent(
+            held -> {
+              judgement.addViolation(context.checkMayAppoint(held.appointment().holding()));
+              judgement.addViolation(checkNotSelf(held.appointment().person()));
+              Appointment then =
+                  context.without(place).appointment(held.id()).orElseThrow().appointment();
+              checkAgainstFramework(
+                  context.roster().includingReservedExcept(Optional.of(held.id())),
+                  then,
+                  held.declared());
+            });
+  }
+}

@@ -1,0 +1,69 @@
+package org.candour.engine.people;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.engine.ruling.EntryFactory;
+import org.candour.engine.ruling.EventTimeRule;
+import org.candour.engine.ruling.OverrideContext;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.Ruling;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.framework.Framework;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Appointed;
+import org.candour.rule.Reason;
+import org.candour.time.LondonTime;
+
+/**
+ * Validates a proposal for a partnership's own journal: its people and appointments.
+ *
+ * <p>An appointment that breaks a rule is refused even as a report, because an ineligible person
+ * must not hold the role. Who actually sat at a meeting is recorded with the meeting.
+ */
+public record PeopleProposalValidator(PeopleFile peopleFile, Proposal proposal) {
+
+  public Ruling validate() {
+    List<Reason> refused = new ArrayList<>(EventTimeRule.check(proposal));
+    PeopleFile current = peopleFile;
+    List<JournalEntry> entries = new ArrayList<>();
+    for (JournalEvent event : proposal.what()) {
+      Optional<Framework> framework = peopleFile.frameworks().on(dayOf(event));
+      Optional<Framework> today = peopleFile.frameworks().on(LondonTime.dayOf(proposal.now()));
+      if (framework.isEmpty() || today.isEmpty()) {
+        refused.add(noFramework(event));
+        break;
+      }
+      ValidationResult judgement = new ValidationResult();
+      PeopleContext context =
+          new PeopleContext(peopleFile, current, framework.get(), today.get(), proposal);
+      new PeopleEventValidator(context, judgement).validate(event);
+      OverrideContext asking = OverrideContext.of(proposal, context.authority());
+      refused.addAll(judgement.refusals(asking.asAct()));
+      JournalEntry entry =
+          new EntryFactory(proposal, asking, framework.get(), peopleFile.calendar())
+              .entry(peopleFile.subject(), current.journal(), event, judgement);
+      entries.add(entry);
+      current = current.plus(entry);
+    }
+    return refused.isEmpty()
+        ? new Ruling.Admitted(entries)
+        : new Ruling.Refused(refused.stream().distinct().toList());
+  }
+
+  /** An appointment uses the version in force on its first day; all other events use today's. */
+  private LocalDate dayOf(JournalEvent event) {
+    return event instanceof Appointed appointed
+        ? appointed.from()
+        : LondonTime.dayOf(proposal.now());
+  }
+
+  private static Reason noFramework(JournalEvent event) {
+    return Reason.integrity(
+            event instanceof Appointed ? "from" : "happened",
+            "No version of this partnership's framework is in force on that day.")
+        .withRemedy("Choose a day on which one is.");
+  }
+}

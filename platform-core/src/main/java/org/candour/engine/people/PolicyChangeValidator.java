@@ -1,0 +1,244 @@
+package org.candour.engine.people;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.criteria.Value;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.framework.Framework;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.PolicyApproved;
+import org.candour.journal.JournalEvent.PolicyReturned;
+import org.candour.journal.JournalEvent.PolicySent;
+import org.candour.journal.JournalEvent.PolicyWithdrawn;
+import org.candour.journal.JournalEvent.ReadingConfirmed;
+import org.candour.rule.Reason;
+import org.candour.rule.Rule;
+import org.candour.rule.Sentence;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+
+/**
+ * Validates policy changes: submission by the business unit, approval by a person who did not edit
+ * the draft, and withdrawal before the effective date. Two people are always required; the version
+ * in force may say who approves.
+ */
+record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) {
+
+  /** Validates the event if it is about the policy, and returns whether it was. */
+  boolean validateIfHandled(JournalEvent event) {
+    if (event instanceof PolicySent policySent) {
+      validateSubmission(policySent);
+    } else if (event instanceof PolicyApproved policyApproved) {
+      validateApproval(policyApproved);
+    } else if (event instanceof PolicyReturned policyReturned) {
+      validateReturn(policyReturned);
+    } else if (event instanceof PolicyWithdrawn policyWithdrawn) {
+      validateWithdrawal(policyWithdrawn);
+    } else if (event instanceof ReadingConfirmed readingConfirmed) {
+      validateConfirmation(readingConfirmed);
+    } else {
+      return false;
+    }
+    if (context.proposal().basis() == EntryBasis.REPORT) {
+      against(
+          Reason.integrity("basis", "A policy is changed here and now, and cannot be reported.")
+              .withRemedy("Do it as an act."));
+    }
+    return true;
+  }
+
+  private void against(Reason reason) {
+    judgement.addViolation(reason);
+  }
+
+  private void validateSubmission(PolicySent policySent) {
+    requireBusinessUnit("The policy is changed by the business unit.");
+    waiting()
+        .ifPresent(
+            other ->
+                against(
+                    Reason.integrity(
+                            "version",
+                            "Version " + other.sent().version() + " waits for approval already.")
+                        .withRemedy("Have it approved or returned first.")));
+    requireFutureDate(policySent.from());
+    checkNumberAndDateFree(policySent);
+  }
+
+  /** Version numbers must increase, and no two versions may start on the same day. */
+  private void checkNumberAndDateFree(PolicySent policySent) {
+    EffectiveDateCheck.of(context.soFar().frameworks(), policySent.from()).forEach(this::against);
+    if (context.soFar().frameworks().newest() >= policySent.version()) {
+      against(
+          Reason.integrity("version", "There is a version " + policySent.version() + " already.")
+              .withRemedy("Send the draft again: it gets the next number."));
+    }
+  }
+
+  /**
+   * A version starts tomorrow at the earliest, because today's entries have been validated against
+   * the previous one.
+   */
+  private void requireFutureDate(LocalDate from) {
+    if (!from.isAfter(context.today())) {
+      against(
+          Reason.integrity(
+                  "from",
+                  "A version takes effect tomorrow at the earliest. You gave "
+                      + LondonTime.format(from)
+                      + ".")
+              .withRemedy(
+                  "Choose " + LondonTime.format(context.today().plusDays(1)) + " or a later day."));
+    }
+  }
+
+  private void validateApproval(PolicyApproved policyApproved) {
+    Optional<ProposedVersion> proposed =
+        requirePendingVersion(policyApproved.version(), policyApproved.text());
+    proposed.ifPresent(
+        proposedVersion -> {
+          if (!proposedVersion.sent().from().isAfter(context.today())) {
+            against(
+                Reason.integrity(
+                        "from",
+                        "It was to hold from "
+                            + LondonTime.format(proposedVersion.sent().from())
+                            + ", and a version takes effect tomorrow at the earliest.")
+                    .withRemedy("Return it, so that it is sent again with a later day."));
+          }
+          checkNumberAndDateFree(proposedVersion.sent());
+          requireSecondPerson(proposedVersion);
+        });
+    mayApprove().ifPresent(this::against);
+  }
+
+  /** The approver must not be an author of the version or the person who submitted it. */
+  private void requireSecondPerson(ProposedVersion proposedVersion) {
+    PersonId person = context.proposal().by().person();
+    if (proposedVersion.sent().writers().contains(person)
+        || proposedVersion.entry().stamp().by().person().equals(person)) {
+      against(
+          Reason.authority("You wrote in this version, so somebody else approves it.")
+              .withRemedy(
+                  "Ask somebody who never wrote in it. If there is nobody, the scrutineer can see"
+                      + " to it that a second person is appointed."));
+    } else {
+      proposedVersion
+          .sharedIdentityWarning(person, context.roster())
+          .ifPresent(says -> judgement.note(Optional.empty(), says));
+    }
+  }
+
+  /**
+   * Approval needs a post named by the version in force or, if it names none, a business unit post.
+   */
+  private Optional<Reason> mayApprove() {
+    Set<String> posts = context.current().approving();
+    if (posts.isEmpty()) {
+      return context.isBusinessUnit()
+          ? Optional.empty()
+          : Optional.of(
+              Reason.authority("Changes of the policy are approved within the business unit.")
+                  .withRemedy("Ask somebody of the business unit who did not write in it."));
+    }
+    Set<String> callerPosts = context.authority().postsOf(context.proposal().by().person());
+    List<String> names = posts.stream().map(context.current().register()::postName).toList();
+    return posts.stream().anyMatch(callerPosts::contains)
+        ? Optional.empty()
+        : Optional.of(
+            Reason.authority(
+                    "Changes of the policy are approved by the " + Sentence.or(names) + ".")
+                .withRemedy("Ask them to approve it."));
+  }
+
+  private void validateReturn(PolicyReturned policyReturned) {
+    requirePendingVersion(policyReturned.version(), policyReturned.text());
+    if (!context.isBusinessUnit()) {
+      mayApprove().ifPresent(this::against);
+    }
+    requireReason(policyReturned, "Say what is to be changed before it can be approved.");
+  }
+
+  private void validateWithdrawal(PolicyWithdrawn policyWithdrawn) {
+    requireBusinessUnit("A version is withdrawn by the business unit.");
+    requireReason(policyWithdrawn, "Say why it is withdrawn.");
+    Optional<Framework> version =
+        context.soFar().frameworks().versions().stream()
+            .filter(framework -> framework.version() == policyWithdrawn.version())
+            .findFirst();
+    if (version.isEmpty()) {
+      against(
+          Reason.integrity(
+                  "version", "There is no version " + policyWithdrawn.version() + " to withdraw.")
+              .withRemedy("Choose a version that has not taken effect yet."));
+    } else if (!version.get().inForceFrom().isAfter(context.today())) {
+      against(
+          Reason.integrity(
+                  "version",
+                  "Version "
+                      + policyWithdrawn.version()
+                      + " took effect on "
+                      + LondonTime.format(version.get().inForceFrom())
+                      + ", and what is in force cannot be withdrawn.")
+              .withRemedy("Begin a draft from the version before, and have it approved."));
+    }
+  }
+
+  private void validateConfirmation(ReadingConfirmed readingConfirmed) {
+    requireBusinessUnit("A reading is confirmed by the business unit.");
+    boolean read =
+        Optional.ofNullable(context.current().rules().get(readingConfirmed.rule()))
+            .flatMap(Rule::assumed)
+            .filter(readingConfirmed.reading()::equals)
+            .isPresent();
+    if (!read) {
+      against(
+          Reason.integrity("rule", "The policy in force has no such reading to confirm.")
+              .withRemedy(
+                  "Look at what your policy leaves to you, and confirm what stands there."));
+    }
+  }
+
+  private void requireReason(JournalEvent event, String missing) {
+    boolean hasText =
+        event.answers().getOrDefault(PolicyReturned.REASON, new Value.NotKnown()).open()
+                instanceof Value.Text text
+            && !text.text().isBlank();
+    if (!hasText) {
+      against(Reason.input(PolicyReturned.REASON, missing));
+    }
+  }
+
+  private void requireBusinessUnit(String says) {
+    if (!context.isBusinessUnit()) {
+      against(Reason.authority(says).withRemedy("Ask the business unit to do it."));
+    }
+  }
+
+  private Optional<ProposedVersion> waiting() {
+    return ProposedVersion.in(context.soFar().journal()).stream()
+        .filter(ProposedVersion::isPending)
+        .findFirst();
+  }
+
+  /**
+   * Returns the version awaiting approval, and refuses the event unless its number and text match.
+   */
+  private Optional<ProposedVersion> requirePendingVersion(int version, String text) {
+    Optional<ProposedVersion> found =
+        waiting().filter(proposedVersion -> proposedVersion.hasVersion(version));
+    if (found.isEmpty()) {
+      against(
+          Reason.integrity("version", "Version " + version + " does not wait for approval.")
+              .withRemedy("Look at the versions for what has become of it."));
+    } else if (!found.get().sent().text().equals(text)) {
+      against(
+          Reason.integrity("text", "That is not the text that was sent for approval.")
+              .withRemedy("Read the version that waits now, and answer that."));
+    }
+    return found;
+  }
+}

@@ -1,0 +1,87 @@
+package org.candour.engine.people;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.engine.scrutiny.SampleDraw;
+import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEvent.SampleDrawn;
+import org.candour.rule.Reason;
+
+/**
+ * Validates an audit sample. That only the scrutineer draws it, and how, is the product's rule
+ * rather than a partnership's: a sample chosen by anyone else would audit nothing.
+ */
+final class SampleValidator {
+  private SampleValidator() {}
+
+  static void validate(SampleDrawn sampleDrawn, PeopleContext context, ValidationResult judgement) {
+    if (!context.isScrutineer()) {
+      judgement.addViolation(
+          Reason.authority("A sample for an audit is drawn by the scrutineer of the partnership.")
+              .withRemedy("Ask the scrutineer to draw it."));
+    }
+    if (context.proposal().basis() == EntryBasis.REPORT) {
+      judgement.addViolation(
+          Reason.integrity("basis", "A sample is drawn here and now, and cannot be reported.")
+              .withRemedy("Draw it as an act."));
+    }
+    List<Reason> wrong = checkParameters(sampleDrawn);
+    judgement.addViolation(wrong);
+    if (wrong.isEmpty()) {
+      judgement.addViolation(checkDraw(sampleDrawn));
+    }
+  }
+
+  private static List<Reason> checkParameters(SampleDrawn sampleDrawn) {
+    List<Reason> wrong = new ArrayList<>();
+    if (sampleDrawn.size() < 1 || sampleDrawn.size() > SampleDraw.MOST) {
+      wrong.add(Reason.input("size", "A sample has 1 to " + SampleDraw.MOST + " cases."));
+    }
+    if (!SampleDraw.isSeed(sampleDrawn.seed())) {
+      wrong.add(
+          Reason.input(
+              "seed",
+              "A seed has 1 to "
+                  + SampleDraw.LONGEST_SEED
+                  + " letters from a to z, digits or hyphens, without spaces."));
+    }
+    if (sampleDrawn.to().isBefore(sampleDrawn.from())) {
+      wrong.add(Reason.input("to", "The last day of a period is no earlier than the first."));
+    }
+    return wrong;
+  }
+
+  private static Optional<Reason> checkDraw(SampleDrawn sampleDrawn) {
+    if (sampleDrawn.population() < 1) {
+      return Optional.of(
+          Reason.integrity(
+                  "to",
+                  "There is nothing to draw from: no "
+                      + new SamplingFrame(
+                              sampleDrawn.from(), sampleDrawn.to(), sampleDrawn.concept())
+                          .words()
+                      + " are open to you.")
+              .withRemedy("Choose a longer period, or any kind of review."));
+    }
+    return matchesSeed(sampleDrawn)
+        ? Optional.empty()
+        : Optional.of(
+            Reason.integrity("drawn", "These are not the cases that the seed draws.")
+                .withRemedy("Draw the sample again."));
+  }
+
+  /**
+   * Checks that the sample has the requested size (or the whole population, if smaller), has no
+   * duplicates and is in the seed's order.
+   */
+  private static boolean matchesSeed(SampleDrawn sampleDrawn) {
+    List<String> drawn = sampleDrawn.drawn();
+    return drawn.size() == Math.min(sampleDrawn.size(), sampleDrawn.population())
+        && Set.copyOf(drawn).size() == drawn.size()
+        && new SampleDraw(sampleDrawn.seed(), sampleDrawn.size()).of(drawn).equals(drawn);
+  }
+}

@@ -1,0 +1,242 @@
+package org.candour.engine.retention;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.criteria.Value;
+import org.candour.engine.actions.ActionStatus;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.Erasure;
+import org.candour.journal.JournalEvent.HoldLifted;
+import org.candour.journal.JournalEvent.HoldPlaced;
+import org.candour.journal.JournalEvent.MeetingCalled;
+import org.candour.journal.JournalEvent.MeetingMoved;
+import org.candour.journal.JournalEvent.RetentionEnded;
+import org.candour.journal.JournalEvent.ValuesErased;
+import org.candour.pathway.RetentionRules;
+import org.candour.pathway.RetentionRules.RetentionPeriod;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
+
+/**
+ * The retention status of a case, meeting or person.
+ *
+ * @param meeting the meeting id, if the record is a meeting
+ * @param person the person id, if the record is a person
+ * @param ended the start of the retention period; empty while a case is open or a person has an
+ *     open-ended role
+ * @param keptFor the period in the version in force today, whichever version the record started
+ *     under; empty if not set
+ * @param hold the entry of the active hold
+ * @param erased the date of erasure, unless personal data has been added since
+ * @param personal the personal values not yet erased
+ */
+public record RetentionStatus(
+    Optional<String> meeting,
+    Optional<PersonId> person,
+    Optional<LocalDate> ended,
+    Optional<RetentionPeriod> keptFor,
+    Optional<JournalEntry> hold,
+    Optional<LocalDate> erased,
+    List<Erasure> personal) {
+
+  public RetentionStatus {
+    personal = List.copyOf(personal);
+  }
+
+  /** Returns the status of a case. */
+  public static RetentionStatus of(
+      List<JournalEntry> journal, Assessment now, RetentionRules retention) {
+    List<String> types =
+        now.mistake().isPresent()
+            ? List.of()
+            : now.reviews().stream().map(review -> review.type().id()).toList();
+    return of(
+        Optional.empty(),
+        Optional.empty(),
+        end(journal, now),
+        retention.ofCase(types),
+        journal,
+        value -> true);
+  }
+
+  /**
+   * Of a meeting, by {@link MeetingRecords its entries}. Notes and comments about a case go with
+   * that case.
+   */
+  public static RetentionStatus of(
+      String meeting, List<JournalEntry> entries, RetentionRules retention) {
+    Optional<LocalDate> day = Optional.empty();
+    for (JournalEntry entry : entries) {
+      if (entry.effective() && entry.what() instanceof MeetingCalled meetingCalled) {
+        day = Optional.of(meetingCalled.startsAt().day());
+      } else if (entry.effective() && entry.what() instanceof MeetingMoved meetingMoved) {
+        day = Optional.of(meetingMoved.startsAt().day());
+      }
+    }
+    return of(
+        Optional.of(meeting),
+        Optional.empty(),
+        day,
+        retention.meetings(),
+        entries,
+        value -> MeetingRecords.casesOf(value, entries).isEmpty());
+  }
+
+  /** Returns the status of a person, from their entries in the partnership's journal. */
+  public static RetentionStatus of(
+      PersonId person,
+      Optional<LocalDate> lastDay,
+      List<JournalEntry> entries,
+      RetentionRules retention) {
+    return of(
+        Optional.empty(), Optional.of(person), lastDay, retention.people(), entries, value -> true);
+  }
+
+  private static RetentionStatus of(
+      Optional<String> meeting,
+      Optional<PersonId> person,
+      Optional<LocalDate> ended,
+      Optional<RetentionPeriod> keptFor,
+      List<JournalEntry> entries,
+      Predicate<Erasure> belongsToRecord) {
+    List<Erasure> personal = new ArrayList<>();
+    Optional<LocalDate> erased = Optional.empty();
+    for (JournalEntry entry : entries) {
+      List<Erasure> erasures = personal(entry).stream().filter(belongsToRecord).toList();
+      personal.addAll(erasures);
+      if (entry.what() instanceof RetentionEnded) {
+        erased = Optional.of(LondonTime.dayOf(entry.stamp().recorded()));
+      } else if (!erasures.isEmpty() && !(entry.what() instanceof ValuesErased)) {
+        erased = Optional.empty();
+      }
+    }
+    return new RetentionStatus(meeting, person, ended, keptFor, hold(entries), erased, personal);
+  }
+
+  /** Returns an entry's personal values that have not been erased. */
+  public static List<Erasure> personal(JournalEntry entry) {
+    List<Erasure> all = new ArrayList<>();
+    new TreeMap<>(entry.what().answers())
+        .forEach(
+            (field, value) -> {
+              if (value instanceof Value.Personal personal
+                  && !(personal.content() instanceof Value.Erased)) {
+                all.add(new Erasure(entry.place(), field, personal.id()));
+              }
+            });
+    return all;
+  }
+
+  /** Returns the sequence number of the earlier entry that an event corrects or erases from. */
+  public static Optional<Long> targetEntry(JournalEvent event) {
+    if (event instanceof ValuesErased valuesErased) {
+      return valuesErased.erased().stream().findFirst().map(Erasure::place);
+    }
+    return event instanceof Corrected corrected ? Optional.of(corrected.place()) : Optional.empty();
+  }
+
+  /** The entry that erased a record at the end of its retention period, if there is one. */
+  public static Optional<JournalEntry> ended(List<JournalEntry> entries) {
+    return entries.stream().filter(entry -> entry.what() instanceof RetentionEnded).findFirst();
+  }
+
+  /** Returns the active hold among one record's entries. */
+  public static Optional<JournalEntry> hold(List<JournalEntry> entries) {
+    return entries.stream()
+        .filter(entry -> entry.what() instanceof HoldPlaced || entry.what() instanceof HoldLifted)
+        .reduce((first, second) -> second)
+        .filter(entry -> entry.what() instanceof HoldPlaced);
+  }
+
+  /** A case ends with the last of its steps and actions. */
+  private static Optional<LocalDate> end(List<JournalEntry> journal, Assessment now) {
+    if (now.mistake().isPresent()) {
+      return now.mistake().map(openedByMistake -> openedByMistake.when().day());
+    }
+    List<ActionStatus> actions = now.plan().actions();
+    if (!now.concluded()
+        || actions.stream().anyMatch(action -> action.state().isOpen() || action.state().waits())) {
+      return Optional.empty();
+    }
+    return Stream.of(
+            journal.stream().limit(1).map(entry -> entry.stamp().happened()),
+            now.reviews().stream().map(ReviewStatus::opened),
+            now.all().stream()
+                .flatMap(review -> review.steps().stream())
+                .flatMap(s -> s.met().stream()),
+            actions.stream()
+                .flatMap(action -> action.said().stream())
+                .map(ActionStatus.Update::when))
+        .flatMap(eventTimes -> eventTimes.map(EventTime::day))
+        .max(Comparator.naturalOrder());
+  }
+
+  /** Returns the last day of the retention period. */
+  public Optional<LocalDate> until() {
+    return ended.flatMap(day -> keptFor.map(retentionPeriod -> retentionPeriod.from(day)));
+  }
+
+  /** Returns whether the record has expired and has not been erased. */
+  public boolean isExpired(LocalDate today) {
+    return erased.isEmpty() && until().filter(today::isAfter).isPresent();
+  }
+
+  /** Explains how the last day is calculated, or why there is none. */
+  public String explanation() {
+    if (keptFor.isEmpty()) {
+      return "How long it is kept is not set by this framework";
+    }
+    if (person.isPresent()) {
+      return keptFor.get().words()
+          + " after their last day"
+          + ended.map(day -> ", " + LondonTime.format(day)).orElse("");
+    }
+    String from = meeting.isPresent() ? " after the meeting of " : " after the case ended on ";
+    return keptFor.get().words()
+        + ended.map(day -> from + LondonTime.format(day)).orElse(" after the case ends");
+  }
+
+  /** Returns the reason why the retention period prevents erasure today, if it does. */
+  public Optional<Reason> tooEarly(LocalDate today) {
+    if (erased.isPresent()) {
+      return erased.map(day -> refusal("It was erased on " + LondonTime.format(day) + "."));
+    }
+    if (keptFor.isEmpty()) {
+      return Optional.of(
+          refusal(explanation() + ", so it is never past its time.")
+              .withRemedy("Say in your policy how long such records are kept."));
+    }
+    Reason reason =
+        until()
+            .map(
+                day ->
+                    refusal(
+                        "It is kept until " + LondonTime.format(day) + ": " + explanation() + "."))
+            .orElse(
+                refusal(
+                    person.isPresent()
+                        ? "They have not left: an appointment of theirs has no last day."
+                        : "The case has not ended: a step or an action is still open."));
+    return isExpired(today) ? Optional.empty() : Optional.of(reason.withRule(keptFor.get().rule()));
+  }
+
+  /**
+   * Erasure is irreversible, so this refusal cannot be overridden by an enforcement level or a
+   * stated reason.
+   */
+  static Reason refusal(String says) {
+    return Reason.integrity("record", says);
+  }
+}

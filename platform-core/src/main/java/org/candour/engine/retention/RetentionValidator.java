@@ -1,0 +1,175 @@
+package org.candour.engine.retention;
+
+import static org.candour.engine.retention.RetentionStatus.refusal;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.ruling.Authority;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.ValidationResult;
+import org.candour.framework.Framework;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Erasure;
+import org.candour.journal.JournalEvent.HoldLifted;
+import org.candour.journal.JournalEvent.HoldPlaced;
+import org.candour.journal.JournalEvent.OfRecord;
+import org.candour.journal.JournalEvent.RetentionEnded;
+import org.candour.journal.JournalEvent.ValuesErased;
+import org.candour.pathway.RetentionRules;
+import org.candour.rule.Reason;
+import org.candour.time.LondonTime;
+
+/**
+ * Validates holds, and the erasure of an expired record. Both are reserved for the business unit.
+ */
+public record RetentionValidator(
+    Authority authority, Proposal proposal, ValidationResult judgement) {
+
+  /**
+   * Returns the refusal for acting in a case that has been erased at the end of its retention
+   * period, otherwise empty.
+   */
+  public static Optional<Reason> erased(List<KnownEntry> journal) {
+    for (KnownEntry known : journal) {
+      if (known.what() instanceof RetentionEnded) {
+        return Optional.of(erased(known.entry()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Builds that refusal from the erasure entry. */
+  public static Reason erased(JournalEntry ended) {
+    String day = LondonTime.format(ended.stamp().happened().day());
+    return Reason.integrity("what", "This case was past its time, and was erased on " + day + ".")
+        .withRemedy("If there is more to review, refer a new case.");
+  }
+
+  /** Validates the event for a case. */
+  public void validate(OfRecord what, List<JournalEntry> journal, Assessment now) {
+    if (mayAct()) {
+      validate(what, RetentionStatus.of(journal, now, retention()));
+    }
+  }
+
+  /** Validates the event for a meeting in a body's journal. */
+  public void validate(OfRecord what, List<JournalEntry> journal) {
+    String meeting = what.meeting().orElse("");
+    List<JournalEntry> entries = MeetingRecords.in(journal).get(meeting);
+    if (entries == null) {
+      judgement.addViolation(Reason.integrity("meeting", "This body has no such meeting."));
+    } else if (mayAct()) {
+      validate(what, RetentionStatus.of(meeting, entries, retention()));
+    }
+  }
+
+  /** Validates the event for a person in a partnership's journal. */
+  public void validate(
+      OfRecord what, Function<RetentionRules, Optional<RetentionStatus>> ofPerson) {
+    if (mayAct()) {
+      ofPerson
+          .apply(retention())
+          .ifPresentOrElse(
+              standing -> validate(what, standing),
+              () ->
+                  judgement.addViolation(
+                      Reason.integrity("person", "This partnership knows nobody by that id.")));
+    }
+  }
+
+  private RetentionRules retention() {
+    return authority.framework().map(Framework::retention).orElse(RetentionRules.notSet());
+  }
+
+  private boolean mayAct() {
+    boolean runs = authority.isBusinessUnit(proposal.by().person());
+    if (!runs) {
+      judgement.addViolation(
+          Reason.authority("The business unit puts records on hold, and erases them.")
+              .withRemedy("Ask the business unit."));
+    } else if (proposal.basis() == EntryBasis.REPORT) {
+      judgement.addViolation(Reason.integrity("basis", "This is done here and now, not reported."));
+    }
+    return runs;
+  }
+
+  private void validate(OfRecord what, RetentionStatus standing) {
+    if (what instanceof HoldPlaced holdPlaced) {
+      requireReason(holdPlaced, "Say why the record is put on hold.");
+      judgement.addViolation(
+          standing.hold().map(journalEntry -> refusal("It is on hold already.")));
+    } else if (what instanceof HoldLifted holdLifted) {
+      requireReason(holdLifted, "Say why the hold is lifted.");
+      if (standing.hold().isEmpty()) {
+        judgement.addViolation(refusal("It is not on hold."));
+      }
+    } else {
+      judgement.addViolation(standing.hold().map(RetentionValidator::onHoldReason));
+      judgement.addViolation(standing.tooEarly(authority.day()));
+      standing
+          .until()
+          .ifPresent(
+              day ->
+                  judgement.note(
+                      standing.keptFor().map(RetentionRules.RetentionPeriod::rule),
+                      "It was kept until "
+                          + LondonTime.format(day)
+                          + ": "
+                          + standing.explanation()
+                          + "."));
+    }
+  }
+
+  private void requireReason(JournalEvent event, String asked) {
+    if (!(event.answers().get(OfRecord.REASON) instanceof Value.Text why) || why.text().isBlank()) {
+      judgement.addViolation(Reason.input(OfRecord.REASON, asked));
+    }
+  }
+
+  /** Returns the refusal if a case is on hold. A hold protects its individual answers too. */
+  public static Optional<Reason> heldInCase(List<JournalEntry> journal) {
+    return RetentionStatus.hold(journal).map(RetentionValidator::onHoldReason);
+  }
+
+  /** Returns a refusal for each meeting on hold that these values belong to. */
+  public static List<Reason> heldInBody(ValuesErased what, List<JournalEntry> journal) {
+    return heldAmong(what, MeetingRecords.in(journal).values());
+  }
+
+  /**
+   * Returns a refusal for each record on hold that these values belong to. Each record is given as
+   * its entries.
+   */
+  public static List<Reason> heldAmong(ValuesErased what, Collection<List<JournalEntry>> records) {
+    Set<Long> places = what.erased().stream().map(Erasure::place).collect(Collectors.toSet());
+    return records.stream()
+        .filter(entries -> entries.stream().anyMatch(entry -> places.contains(entry.place())))
+        .flatMap(entries -> RetentionStatus.hold(entries).stream())
+        .map(RetentionValidator::onHoldReason)
+        .toList();
+  }
+
+  private static Reason onHoldReason(JournalEntry hold) {
+    String what =
+        switch (hold.subject().kind()) {
+          case CASE -> "The case";
+          case PARTNERSHIP -> "What is known of this person";
+          default -> "The meeting";
+        };
+    return refusal(
+            what
+                + " has been on hold since "
+                + LondonTime.format(hold.stamp().happened().day())
+                + ", so nothing of it can be erased.")
+        .withRemedy("Lift the hold first, if it is no longer needed.");
+  }
+}

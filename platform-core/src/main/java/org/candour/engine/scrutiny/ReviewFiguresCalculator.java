@@ -1,0 +1,184 @@
+package org.candour.engine.scrutiny;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.criteria.Facts;
+import org.candour.engine.cases.CaseAssessor;
+import org.candour.engine.cases.ScrutinyValidator;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.ReviewEnding;
+import org.candour.engine.progress.ReviewJournalIndex;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.engine.scrutiny.ReviewFigures.Limits;
+import org.candour.engine.scrutiny.ReviewFigures.Stage;
+import org.candour.framework.Constitution;
+import org.candour.framework.Framework;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.DecisionMade;
+import org.candour.journal.JournalEvent.DisagreementRaised;
+import org.candour.journal.JournalEvent.Extended;
+import org.candour.journal.ReviewStepKey;
+import org.candour.journal.Sitting;
+import org.candour.pathway.DecisionOption;
+import org.candour.pathway.Step;
+import org.candour.quorum.vote.Ballot;
+import org.candour.rule.Rule;
+import org.candour.time.EventTime;
+
+/** Calculates the figures of each review in a case from its status and journal. */
+public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
+
+  /** Returns the figures of each review; none for a case opened by mistake. */
+  public List<ReviewFigures> all() {
+    Assessment assessment = new CaseAssessor(caseFile, now, now).assess();
+    if (assessment.mistake().isPresent()) {
+      return List.of();
+    }
+    List<KnownEntry> known = KnownEntry.upTo(now, caseFile.journal());
+    int challenges = ScrutinyValidator.countUnanswered(known);
+    return assessment.reviews().stream()
+        .map(r -> of(r, assessment, entriesOf(r, known), challenges))
+        .toList();
+  }
+
+  private static List<KnownEntry> entriesOf(ReviewStatus review, List<KnownEntry> known) {
+    return known.stream()
+        .filter(k -> !k.withdrawn())
+        .filter(
+            k -> ReviewJournalIndex.reviewOf(k.what()).filter(review.review()::equals).isPresent())
+        .toList();
+  }
+
+  private ReviewFigures of(
+      ReviewStatus review, Assessment assessment, List<KnownEntry> entries, int challenges) {
+    Facts facts = assessment.facts();
+    return new ReviewFigures(
+        assessment.reference().orElse(""),
+        review.review(),
+        review.type().concept(),
+        review.opened().day(),
+        days(review),
+        decided(review),
+        limits(review),
+        count(entries, k -> inquorate(k.entry(), review, facts)),
+        count(entries, k -> dissent(k)),
+        count(entries, k -> isMarked(k.entry(), EntryFlag.Kind.OVERRIDDEN)),
+        count(entries, k -> k.isActive() && k.what() instanceof Extended),
+        challenges + count(review.steps(), s -> s.state() == StepStatus.State.RETURNED));
+  }
+
+  private static <T> int count(List<T> all, Predicate<T> condition) {
+    return (int) all.stream().filter(condition).count();
+  }
+
+  private static Map<Stage, Long> days(ReviewStatus review) {
+    Map<Stage, Long> days = new EnumMap<>(Stage.class);
+    review.steps().stream()
+        .filter(s -> s.state() == StepStatus.State.MET)
+        .forEach(
+            s -> stage(s.step()).ifPresent(stage -> recordStage(days, stage, s.met(), review)));
+    recordStage(days, Stage.ENDED, review.ended().map(ReviewEnding::when), review);
+    return days;
+  }
+
+  private static Optional<Stage> stage(Step step) {
+    if (step instanceof Step.Decision decision) {
+      return Optional.of(decision.recommends() ? Stage.RECOMMENDED : Stage.DECIDED);
+    }
+    return step instanceof Step.Endorsement ? Optional.of(Stage.ENDORSED) : Optional.empty();
+  }
+
+  /** Uses the earliest time a stage was reached. A date before the referral counts as day 0. */
+  private static void recordStage(
+      Map<Stage, Long> days, Stage stage, Optional<EventTime> when, ReviewStatus review) {
+    when.map(w -> Math.max(0, ChronoUnit.DAYS.between(review.opened().day(), w.day())))
+        .ifPresent(n -> days.merge(stage, n, Math::min));
+  }
+
+  private static Set<String> decided(ReviewStatus review) {
+    Set<String> concepts = new HashSet<>();
+    for (StepStatus step : review.steps()) {
+      if (step.step() instanceof Step.Decision decision && step.state() == StepStatus.State.MET) {
+        step.outcome()
+            .flatMap(decision::option)
+            .map(DecisionOption::concepts)
+            .ifPresent(concepts::addAll);
+      }
+    }
+    return concepts;
+  }
+
+  private static Limits limits(ReviewStatus review) {
+    List<StepDeadline> binding = review.due().stream().filter(d -> !d.target()).toList();
+    return new Limits(
+        count(binding, d -> d.state() == StepDeadline.State.MET),
+        count(
+            binding,
+            d ->
+                d.state() == StepDeadline.State.MET_LATE || d.state() == StepDeadline.State.MISSED),
+        count(binding, d -> d.state() == StepDeadline.State.OVERDUE));
+  }
+
+  /** Returns whether the entry is a decision that breached its body's quorum rule. */
+  private boolean inquorate(JournalEntry entry, ReviewStatus review, Facts facts) {
+    Optional<String> rule =
+        sitting(entry.what())
+            .flatMap(s -> constitution(s.body(), entry.what(), review, facts))
+            .flatMap(Constitution::quorumRule)
+            .map(Rule::id)
+            .map(id -> id.value());
+    return rule.isPresent()
+        && entry.verdict().marks().stream()
+            .anyMatch(m -> m.kind() == EntryFlag.Kind.BREACH && m.rule().equals(rule));
+  }
+
+  private Optional<Constitution> constitution(
+      String body, JournalEvent event, ReviewStatus review, Facts facts) {
+    Optional<String> business =
+        ReviewStepKey.from(event)
+            .flatMap(reviewStepKey -> review.step(reviewStepKey.step()))
+            .map(StepStatus::step)
+            .filter(Step.Decision.class::isInstance)
+            .flatMap(step -> ((Step.Decision) step).businessIn(facts));
+    return caseFile
+        .frameworks()
+        .version(review.version())
+        .map(Framework::bodies)
+        .map(bodies -> bodies.get(body))
+        .map(constitution -> constitution.on(business));
+  }
+
+  private static boolean dissent(KnownEntry known) {
+    return known.isActive()
+        && (known.what() instanceof DisagreementRaised
+            || sitting(known.what()).stream()
+                .flatMap(s -> s.votes().stream())
+                .anyMatch(v -> v.ballot() == Ballot.NO));
+  }
+
+  private static Optional<Sitting> sitting(JournalEvent event) {
+    return Stream.of(event)
+        .filter(DecisionMade.class::isInstance)
+        .map(DecisionMade.class::cast)
+        .flatMap(made -> made.sitting().stream())
+        .findFirst();
+  }
+
+  private static boolean isMarked(JournalEntry entry, EntryFlag.Kind kind) {
+    return entry.verdict().marks().stream().anyMatch(m -> m.kind() == kind);
+  }
+}

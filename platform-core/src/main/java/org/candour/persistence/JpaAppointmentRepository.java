@@ -1,0 +1,104 @@
+package org.candour.persistence;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.body.appointment.CoverPeriod;
+import org.candour.casework.store.AppointmentRow;
+import org.candour.casework.store.PersonRow;
+import org.candour.casework.store.Store;
+import org.candour.persistence.row.JpaAppointment;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.persistence.sql.Sql;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+
+record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Store.Appointments {
+
+  @Override
+  public void upsertPerson(PartnershipId partnership, PersonRow person) {
+    sql.update(
+        "insert into person (partnership, person, name, address, telephone, covered_by,"
+            + " covered_from, covered_until) values (?, ?, ?, ?, ?, ?, ?, ?) on duplicate key"
+            + " update name = values(name), address = values(address), telephone ="
+            + " values(telephone), covered_by = values(covered_by), covered_from ="
+            + " values(covered_from), covered_until = values(covered_until)",
+        partnership.value(),
+        person.person().value(),
+        person.name(),
+        person.address().orElse(null),
+        person.telephone().orElse(null),
+        person.cover().map(coverPeriod -> coverPeriod.by().value()).orElse(null),
+        person.cover().map(CoverPeriod::from).orElse(null),
+        person.cover().map(CoverPeriod::until).orElse(null));
+  }
+
+  @Override
+  public List<PersonRow> people(PartnershipId partnership) {
+    return sql.query(
+        "select person, name, address, telephone, covered_by, covered_from, covered_until from"
+            + " person where partnership = ? order by person",
+        JpaAppointmentRepository::person,
+        List.of(partnership.value()));
+  }
+
+  private static PersonRow person(ResultSet row) throws SQLException {
+    return new PersonRow(
+        new PersonId(row.getString(1)),
+        row.getString(2),
+        Optional.ofNullable(row.getString(3)),
+        Optional.ofNullable(row.getString(4)),
+        row.getString(5) == null
+            ? Optional.empty()
+            : Optional.of(
+                new CoverPeriod(
+                    new PersonId(row.getString(5)),
+                    row.getObject(6, LocalDate.class),
+                    row.getObject(7, LocalDate.class))));
+  }
+
+  @Override
+  public void appoint(PartnershipId partnership, AppointmentRow appointment) {
+    rows.insert(new JpaAppointment(partnership, appointment));
+  }
+
+  @Override
+  public List<AppointmentRow> all(PartnershipId partnership) {
+    return findByNamedQuery("appointments", Map.of("p", partnership.value()));
+  }
+
+  @Override
+  public List<AppointmentRow> of(PartnershipId partnership, PersonId person) {
+    return findByNamedQuery(
+        "appointments.person", Map.of("p", partnership.value(), "person", person.value()));
+  }
+
+  private List<AppointmentRow> findByNamedQuery(String query, Map<String, Object> named) {
+    return rows.list(query, JpaAppointment.class, named).stream().map(JpaAppointment::row).toList();
+  }
+
+  @Override
+  public boolean change(PartnershipId partnership, AppointmentRow appointment) {
+    return sql.update(
+            "update appointment set valid_until = ?, left_at = ?, withdrawn = ?"
+                + " where partnership = ? and id = ?",
+            appointment.until().orElse(null),
+            appointment.left().map(SqlTimestamps::forStorage).orElse(null),
+            appointment.withdrawn(),
+            partnership.value(),
+            appointment.id())
+        > 0;
+  }
+
+  @Override
+  public List<PartnershipId> partnershipsOf(PersonId person) {
+    return rows
+        .list("appointment.partnerships", String.class, Map.of("person", person.value()))
+        .stream()
+        .map(PartnershipId::new)
+        .toList();
+  }
+}

@@ -1,0 +1,129 @@
+package org.candour.persistence;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.casework.store.Ids;
+import org.candour.casework.store.Store;
+import org.candour.casework.store.StoredCalendar;
+import org.candour.casework.store.StoredFramework;
+import org.candour.casework.store.StoredPartnership;
+import org.candour.persistence.row.JpaCalendar;
+import org.candour.persistence.row.JpaFramework;
+import org.candour.persistence.row.JpaPartnership;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.persistence.sql.Sql;
+import org.candour.tenancy.PartnershipId;
+
+record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Store.Partnerships {
+
+  @Override
+  public void open(PartnershipId partnership, String name, Instant at) {
+    if (find(partnership).isPresent()) {
+      throw new IllegalArgumentException("partnership " + partnership + " is already open");
+    }
+    rows.insert(new JpaPartnership(partnership, name, at));
+  }
+
+  @Override
+  public Optional<StoredPartnership> find(PartnershipId partnership) {
+    return rows.list("partnership", JpaPartnership.class, Map.of("p", partnership.value())).stream()
+        .map(JpaPartnership::row)
+        .findFirst();
+  }
+
+  @Override
+  public List<StoredPartnership> all() {
+    return rows.list("partnerships", JpaPartnership.class, Map.of()).stream()
+        .map(JpaPartnership::row)
+        .toList();
+  }
+
+  @Override
+  public void publish(PartnershipId partnership, StoredFramework framework) {
+    rejectDuplicateVersion(partnership, "framework.published", "framework", framework.version());
+    rows.insert(new JpaFramework(partnership, framework));
+  }
+
+  @Override
+  public List<StoredFramework> frameworks(PartnershipId partnership) {
+    return rows.list("frameworks", JpaFramework.class, Map.of("p", partnership.value())).stream()
+        .map(JpaFramework::row)
+        .toList();
+  }
+
+  @Override
+  public void withdraw(PartnershipId partnership, int framework, Instant at) {
+    sql.update(
+        "insert into framework_withdrawal (partnership, framework, withdrawn_at)"
+            + " values (?, ?, ?)",
+        partnership.value(),
+        framework,
+        SqlTimestamps.forStorage(at));
+  }
+
+  @Override
+  public Set<Integer> withdrawn(PartnershipId partnership) {
+    return Set.copyOf(
+        sql.query(
+            "select framework from framework_withdrawal where partnership = ?",
+            row -> row.getInt(1),
+            List.of(partnership.value())));
+  }
+
+  @Override
+  public Optional<Instant> agencyWideAccessUntil(PartnershipId partnership) {
+    return sql
+        .query(
+            "select everybody_until from partnership where partnership = ? and everybody_until is"
+                + " not null",
+            row -> row.getTimestamp(1).toInstant(),
+            List.of(partnership.value()))
+        .stream()
+        .findFirst();
+  }
+
+  @Override
+  public Optional<Newest> newest(PartnershipId partnership) {
+    return sql
+        .query(
+            "select (select max(version) from framework where partnership = ?),"
+                + " (select max(version) from calendar where partnership = ?),"
+                + " (select max(place) from journal_entry where partnership = ? and subject = ?),"
+                + " (select max(number) from closing where partnership = ?)",
+            row -> new Newest(row.getInt(1), row.getInt(2), row.getLong(3), row.getInt(4)),
+            List.of(
+                partnership.value(),
+                partnership.value(),
+                partnership.value(),
+                Ids.ofPartnership(partnership),
+                partnership.value()))
+        .stream()
+        .filter(newest -> newest.framework() > 0)
+        .findFirst();
+  }
+
+  @Override
+  public void saveCalendar(PartnershipId partnership, StoredCalendar calendar) {
+    rejectDuplicateVersion(partnership, "calendar.kept", "calendar", calendar.version());
+    rows.insert(new JpaCalendar(partnership, calendar));
+  }
+
+  @Override
+  public List<StoredCalendar> calendars(PartnershipId partnership) {
+    return rows.list("calendars", JpaCalendar.class, Map.of("p", partnership.value())).stream()
+        .map(JpaCalendar::row)
+        .toList();
+  }
+
+  private void rejectDuplicateVersion(
+      PartnershipId partnership, String query, String what, int version) {
+    Map<String, Object> key = Map.of("p", partnership.value(), "version", version);
+    if (rows.list(query, Long.class, key).get(0) > 0) {
+      throw new IllegalArgumentException(
+          what + " version " + version + " of " + partnership + " is already in store");
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package org.candour.persistence;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.casework.store.AccessLogRow;
+import org.candour.casework.store.PageOfCases;
+import org.candour.casework.store.ReadKind;
+import org.candour.casework.store.RefusalRow;
+import org.candour.casework.store.Store;
+import org.candour.casework.store.StoredReply;
+import org.candour.persistence.row.JpaReply;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.persistence.sql.Sql;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+
+record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements Store.Requests {
+
+  @Override
+  public Optional<StoredReply> reply(
+      PartnershipId partnership, PersonId person, String operation, String key) {
+    Map<String, Object> named =
+        Map.of(
+            "p", partnership.value(), "person", person.value(), "operation", operation, "key", key);
+    return rows.list("reply", JpaReply.class, named).stream().map(JpaReply::row).findFirst();
+  }
+
+  @Override
+  public void saveReply(
+      PartnershipId partnership, PersonId person, String operation, String key, StoredReply reply) {
+    rows.insert(new JpaReply(partnership, person, operation, key, reply));
+  }
+
+  @Override
+  public List<RefusalRow> unchainedRefusals(PartnershipId partnership, int most, long newer) {
+    return sql.query(
+        "select person, refused_at, operation, subject, rule_ids from refusal where partnership = ?"
+            + " order by id desc limit ? offset ?",
+        JpaRequestRepository::refusal,
+        List.of(partnership.value(), most, newer));
+  }
+
+  @Override
+  public long countUnchained(PartnershipId partnership) {
+    return sql.query(
+            "select count(*) from refusal where partnership = ?",
+            row -> row.getLong(1),
+            List.of(partnership.value()))
+        .get(0);
+  }
+
+  /** Maps a refusal row. Rule ids are stored one per line. */
+  private static RefusalRow refusal(ResultSet row) throws SQLException {
+    return new RefusalRow(
+        new PersonId(row.getString(1)),
+        row.getTimestamp(2).toInstant(),
+        row.getString(3),
+        Optional.ofNullable(row.getString(4)),
+        row.getString(5).lines().toList(),
+        false);
+  }
+
+  @Override
+  public void logRead(PartnershipId partnership, AccessLogRow read) {
+    sql.insertNew(
+        "insert into reading (partnership, id, person, read_at, operation, subject, part, capacity,"
+            + " refused) values (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        partnership.value(),
+        read.id(),
+        read.person().value(),
+        SqlTimestamps.forStorage(read.at()),
+        read.what().name(),
+        read.subject().orElse(null),
+        read.part(),
+        read.capacity(),
+        read.refused());
+  }
+
+  @Override
+  public List<AccessLogRow> reads(PartnershipId partnership, String subject, int number) {
+    return sql.query(
+        "select * from reading where partnership = ? and subject = ?"
+            + " order by id desc limit ? offset ?",
+        JpaRequestRepository::read,
+        List.of(partnership.value(), subject, PageOfCases.SIZE, (number - 1L) * PageOfCases.SIZE));
+  }
+
+  @Override
+  public long countReads(PartnershipId partnership, String subject) {
+    return sql.query(
+            "select count(*) from reading where partnership = ? and subject = ?",
+            row -> row.getLong(1),
+            List.of(partnership.value(), subject))
+        .get(0);
+  }
+
+  private static AccessLogRow read(ResultSet row) throws SQLException {
+    return new AccessLogRow(
+        row.getString("id"),
+        new PersonId(row.getString("person")),
+        row.getTimestamp("read_at").toInstant(),
+        readKind(row.getString("operation")),
+        Optional.ofNullable(row.getString("subject")),
+        row.getString("part"),
+        row.getString("capacity"),
+        row.getBoolean("refused"));
+  }
+
+  /**
+   * Parses the operation column. Unknown values default to a case read, the only kind in older
+   * rows.
+   */
+  private static ReadKind readKind(String operation) {
+    return Arrays.stream(ReadKind.values())
+        .filter(o -> o.name().equalsIgnoreCase(operation))
+        .findFirst()
+        .orElse(ReadKind.CASE);
+  }
+}

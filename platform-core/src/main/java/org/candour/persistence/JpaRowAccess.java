@@ -1,0 +1,70 @@
+package org.candour.persistence;
+
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.NamedQuery;
+import jakarta.persistence.Query;
+import jakarta.persistence.TypedQuery;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A thin JPA wrapper: named queries that return unmanaged entities, and inserts that are flushed at
+ * once. Entities have no relationships, so JPA could not order parent and child inserts itself.
+ */
+record JpaRowAccess(EntityManager em) {
+  <T> List<T> list(String query, Class<T> type, Map<String, Object> named) {
+    return named(query, type, named).getResultList();
+  }
+
+  <T> List<T> list(String query, Class<T> type, Map<String, Object> named, int most) {
+    return named(query, type, named).setMaxResults(most).getResultList();
+  }
+
+  int executeUpdate(String query, Map<String, Object> named) {
+    Query change = em.createNamedQuery(query);
+    named.forEach(change::setParameter);
+    return change.executeUpdate();
+  }
+
+  void insert(Object row) {
+    em.persist(row);
+    em.flush();
+    em.clear();
+  }
+
+  private <T> TypedQuery<T> named(String query, Class<T> type, Map<String, Object> named) {
+    TypedQuery<T> typed = em.createNamedQuery(query, type);
+    named.forEach(typed::setParameter);
+    return typed;
+  }
+
+  /**
+   * Makes the named queries read-only and uncached. Done once at start-up, because setting the
+   * hints per call would make EclipseLink prepare the query each time.
+   */
+  static void prepare(EntityManagerFactory factory) {
+    EntityManager em = factory.createEntityManager();
+    try {
+      factory.getMetamodel().getEntities().stream()
+          .flatMap(entity -> named(entity.getJavaType()))
+          .forEach(
+              name -> {
+                Query query = em.createNamedQuery(name);
+                query.setHint("eclipselink.read-only", "true");
+                query.setHint("eclipselink.maintain-cache", "false");
+                factory.addNamedQuery(name, query);
+              });
+    } finally {
+      em.close();
+    }
+  }
+
+  private static Stream<String> named(Class<?> entity) {
+    return Arrays.stream(entity.getAnnotationsByType(NamedQuery.class))
+        .filter(named -> named.query().startsWith("select"))
+        .map(NamedQuery::name);
+  }
+}

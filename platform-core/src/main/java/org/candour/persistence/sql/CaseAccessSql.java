@@ -1,0 +1,94 @@
+package org.candour.persistence.sql;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.TreeSet;
+import org.candour.casework.store.AccessScope;
+import org.candour.casework.store.CaseAccessProjection;
+import org.candour.tenancy.PartnershipId;
+
+/**
+ * Builds the SQL conditions that restrict a list to the cases a user may access.
+ *
+ * <p>Each row is checked by the case's key, so a page's cost depends on its size. The conditions
+ * use scalar subqueries instead of EXISTS, which the planner would turn into a join over every
+ * case.
+ */
+record CaseAccessSql(PartnershipId p, AccessScope to) {
+
+  /**
+   * Returns the access condition, starting with "and".
+   *
+   * @param column the column holding the case id
+   */
+  String and(String column, List<Object> values) {
+    String kept = " and " + notExcluded(column, values);
+    return to.everyCase() ? kept : kept + " and " + hasAccess(column, values);
+  }
+
+  /** Returns the access condition for a list that also includes rows matching {@code others}. */
+  String andOr(String column, String others, List<Object> values) {
+    String kept = " and " + notExcluded(column, values);
+    return to.everyCase()
+        ? kept
+        : kept + " and (" + hasAccess(column, values) + " or " + others + ")";
+  }
+
+  /** Returns the condition that the user is not excluded from the case. */
+  String notExcluded(String column, List<Object> values) {
+    values.add(p.value());
+    values.add(to.person().value());
+    return "(select 1 from case_exclusion x where x.partnership = ? and x.case_id = "
+        + column
+        + " and x.person = ? limit 1) is null";
+  }
+
+  /** Returns the condition that the user is excluded from the case. Exclusions are few. */
+  String isExcluded(String column, List<Object> values) {
+    values.add(p.value());
+    values.add(to.person().value());
+    return column
+        + " in (select x.case_id from case_exclusion x where x.partnership = ? and x.person = ?)";
+  }
+
+  /** Returns the condition that the user is a party to the case or has access to all cases. */
+  String hasAccess(String column, List<Object> values) {
+    if (to.everyCase()) {
+      return "true";
+    }
+    if (to.parties().isEmpty()) {
+      return "false";
+    }
+    values.add(p.value());
+    values.addAll(new TreeSet<>(to.parties()));
+    values.add(to.day());
+    return "(select 1 from case_party q where q.partnership = ? and q.case_id = "
+        + column
+        + " and q.party in ("
+        + String.join(", ", Collections.nCopies(to.parties().size(), "?"))
+        + ") and (q.valid_until is null or q.valid_until >= ?) limit 1) = 1";
+  }
+
+  /**
+   * That they read a review in full.
+   *
+   * @param review the column that holds the id of the review
+   */
+  String reads(String column, String review, List<Object> values) {
+    if (to.everyCase() || to.parties().isEmpty()) {
+      return hasAccess(column, values);
+    }
+    values.add(p.value());
+    values.add(CaseAccessProjection.READS);
+    values.addAll(new TreeSet<>(to.parties()));
+    values.add(to.day());
+    return "(select 1 from case_party q where q.partnership = ? and q.case_id = "
+        + column
+        + " and substring_index(q.party, ':', 2) = concat(?, "
+        + review
+        + ")"
+        + " and substring(q.party, char_length(substring_index(q.party, ':', 2)) + 2) in ("
+        + Sql.placeholders(to.parties())
+        + ") and (q.valid_until is null or q.valid_until >= ?) limit 1) = 1";
+  }
+}

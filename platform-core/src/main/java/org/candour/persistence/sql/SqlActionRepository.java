@@ -1,0 +1,133 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.candour.casework.store.AccessScope;
+import org.candour.casework.store.actions.ActionAccessScope;
+import org.candour.casework.store.actions.ActionFilter;
+import org.candour.casework.store.actions.ActionItem;
+import org.candour.casework.store.actions.ActionRepository;
+import org.candour.casework.store.actions.ActionRow;
+import org.candour.engine.actions.ActionStatus.State;
+import org.candour.persistence.row.AsciiKeys;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+
+/** The JDBC repository for the projection of actions across cases. */
+public record SqlActionRepository(Sql sql) implements ActionRepository {
+  @Override
+  public void replace(PartnershipId partnership, String caseId, List<ActionRow> rows) {
+    sql.update(
+        "delete from case_action where partnership = ? and case_id = ?",
+        partnership.value(),
+        caseId);
+    sql.insert(
+        "case_action (partnership, case_id, action, kind, agency, person, last_day, state)",
+        rows.stream()
+            .map(
+                row ->
+                    List.<Object>of(
+                        partnership.value(),
+                        caseId,
+                        row.action(),
+                        row.type(),
+                        row.agency(),
+                        row.person().map(PersonId::value).orElse(""),
+                        row.by(),
+                        code(row.state())))
+            .toList(),
+        "");
+  }
+
+  @Override
+  public List<ActionItem> list(
+      PartnershipId partnership, ActionAccessScope to, ActionFilter filter) {
+    boolean validFilter =
+        Stream.of(filter.agency(), filter.type())
+            .flatMap(Optional::stream)
+            .allMatch(AsciiKeys::allValid);
+    if (!validFilter || filter.states().isEmpty() || (filter.theirs() && to.agencies().isEmpty())) {
+      return List.of();
+    }
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    StringBuilder text =
+        new StringBuilder(
+            "select a.*, c.reference from case_action a join review_case c"
+                + " on c.partnership = a.partnership and c.id = a.case_id where a.partnership = ?");
+    filter.agency().ifPresent(agency -> add(text, " and a.agency = ?", values, agency));
+    filter.type().ifPresent(type -> add(text, " and a.kind = ?", values, type));
+    filter.before().ifPresent(day -> add(text, " and a.last_day < ?", values, day));
+    text.append(" and ")
+        .append(
+            in(
+                "a.state",
+                filter.states().stream().map(SqlActionRepository::code).toList(),
+                values));
+    if (filter.theirs()) {
+      text.append(" and ").append(in("a.agency", to.agencies(), values));
+      add(text, " and a.person in ('', ?)", values, to.person().value());
+    }
+    text.append(visibilityCondition(partnership, to, values));
+    text.append(" order by a.last_day, a.case_id, a.action limit " + MOST);
+    return sql.query(text.toString(), SqlActionRepository::row, values);
+  }
+
+  /**
+   * Returns the condition that the user has access to the case or is responsible for the action.
+   */
+  private static String visibilityCondition(
+      PartnershipId partnership, ActionAccessScope to, List<Object> values) {
+    List<Object> own = new ArrayList<>();
+    String others =
+        in("a.agency", to.answers(), own)
+            + " or "
+            + in("a.agency", to.agencies(), own)
+            + " and a.person = ?";
+    own.add(to.person().value());
+    String text =
+        new CaseAccessSql(
+                partnership, new AccessScope(to.person(), to.everyCase(), to.parties(), to.day()))
+            .andOr("a.case_id", others, values);
+    if (!to.everyCase()) {
+      values.addAll(own);
+    }
+    return text;
+  }
+
+  private static String in(String column, Collection<String> any, List<Object> values) {
+    if (any.isEmpty()) {
+      return "false";
+    }
+    values.addAll(new TreeSet<>(any));
+    return column + " in (" + Sql.placeholders(any) + ")";
+  }
+
+  private static void add(StringBuilder text, String part, List<Object> values, Object value) {
+    text.append(part);
+    values.add(value);
+  }
+
+  private static String code(State state) {
+    return state.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static ActionItem row(ResultSet row) throws SQLException {
+    return new ActionItem(
+        row.getString("reference"),
+        new ActionRow(
+            row.getString("case_id"),
+            row.getString("action"),
+            row.getString("kind"),
+            row.getString("agency"),
+            Optional.of(row.getString("person")).filter(who -> !who.isEmpty()).map(PersonId::new),
+            row.getObject("last_day", java.time.LocalDate.class),
+            State.valueOf(row.getString("state").toUpperCase(Locale.ROOT))));
+  }
+}

@@ -1,0 +1,79 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.casework.journal.ExpectedAppointmentRows;
+import org.candour.casework.store.AppointmentRow;
+import org.candour.casework.store.Ids;
+import org.candour.casework.store.StoredEntry;
+import org.candour.proof.AuditTrailSnapshot;
+import org.candour.proof.ByteString;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Reads a partnership's appointments from both the projection and the journal, as text for
+ * comparison.
+ */
+record SqlAppointmentAuditReader(Sql sql, PartnershipId p) {
+
+  AuditTrailSnapshot.Appointed read() {
+    Map<String, AppointmentRow> listed = new HashMap<>();
+    sql.query(
+            "select id, person, agency, kind, body, holding, valid_from, valid_until, left_at,"
+                + " withdrawn from appointment where partnership = ?",
+            SqlAppointmentAuditReader::appointment,
+            List.of(p.value()))
+        .forEach(row -> listed.put(row.id(), row));
+    List<StoredEntry> journal =
+        sql.query(
+            SqlAuditTrailSnapshot.ENTRIES + "subject = ? order by place",
+            SqlAppointmentAuditReader::stored,
+            List.of(p.value(), Ids.ofPartnership(p)));
+    return new AuditTrailSnapshot.Appointed(
+        ExpectedAppointmentRows.describe(listed),
+        journal.isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                ExpectedAppointmentRows.describe(ExpectedAppointmentRows.of(p, journal))));
+  }
+
+  private static AppointmentRow appointment(ResultSet row) throws SQLException {
+    Timestamp left = row.getTimestamp("left_at");
+    return new AppointmentRow(
+        row.getString("id"),
+        new PersonId(row.getString("person")),
+        row.getString("agency"),
+        row.getString("kind"),
+        Optional.ofNullable(row.getString("body")),
+        Optional.ofNullable(row.getString("holding")),
+        row.getObject("valid_from", LocalDate.class),
+        Optional.ofNullable(row.getObject("valid_until", LocalDate.class)),
+        Optional.ofNullable(left).map(Timestamp::toInstant),
+        row.getBoolean("withdrawn"));
+  }
+
+  private static StoredEntry stored(ResultSet row) throws SQLException {
+    return new StoredEntry(
+        row.getString("subject"),
+        "partnership",
+        row.getLong("place"),
+        row.getString("kind"),
+        row.getInt("format"),
+        row.getTimestamp("happened_from").toInstant(),
+        Optional.ofNullable(row.getObject("happened_day", LocalDate.class)),
+        row.getTimestamp("recorded").toInstant(),
+        new PersonId(row.getString("person")),
+        row.getInt("framework"),
+        row.getInt("calendar"),
+        ByteString.of(row.getBytes("content")),
+        ByteString.of(row.getBytes("previous_hash")),
+        ByteString.of(row.getBytes("hash")));
+  }
+}

@@ -1,0 +1,145 @@
+package org.candour.persistence.sql;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.candour.proof.IntegrityViolation;
+import org.candour.proof.VerificationReport;
+import org.candour.tenancy.PartnershipId;
+
+/**
+ * Verifies that every attached file is intact or was erased. It needs no key, because the entry
+ * holds the hash of the encrypted chunks.
+ */
+public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId p) {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int MAX_REPORTED = 50;
+
+  /**
+   * An entry that attached a file, with the file's storage details. The id is blank if the file is
+   * missing.
+   */
+  private record Attached(
+      String subject,
+      long place,
+      String sealed,
+      String file,
+      int pieces,
+      boolean there,
+      boolean outside,
+      boolean erased) {}
+
+  /** Returns the report with the findings on files added. */
+  public VerificationReport appendTo(VerificationReport record) {
+    if (!fileTablesExist()) {
+      return record;
+    }
+    List<Attached> all =
+        sql.query(
+            "select e.subject, e.place, e.content, f.id, f.pieces, f.sealed_key is not null,"
+                + " f.outside, exists (select 1 from personal_value v where v.partnership ="
+                + " e.partnership and v.subject = e.subject and v.place = e.place"
+                + " and v.erased_at is not null) from journal_entry e left join file_entry a"
+                + " on a.partnership = e.partnership and a.subject = e.subject"
+                + " and a.place = e.place left join attached_file f"
+                + " on f.partnership = a.partnership and f.id = a.file where e.partnership = ?"
+                + " and e.kind in ('file-attached', 'meeting-file-attached')"
+                + " order by e.subject, e.place",
+            SqlAttachmentIntegrityCheck::row,
+            List.of(p.value()));
+    if (all.isEmpty()) {
+      return record;
+    }
+    List<IntegrityViolation> faults = new ArrayList<>(record.faults());
+    all.stream()
+        .filter(attached -> !attached.outside() && !attached.erased() && !isIntact(attached))
+        .limit(MAX_REPORTED)
+        .forEach(attached -> faults.add(violation(attached)));
+    List<String> found = new ArrayList<>(record.found());
+    long erased = all.stream().filter(Attached::erased).count();
+    found.add("Of " + all.size() + " attached files, " + erased + " are erased.");
+    List<String> notes = new ArrayList<>(record.notes());
+    long outside =
+        all.stream().filter(attached -> attached.outside() && !attached.erased()).count();
+    if (outside > 0) {
+      notes.add(outside + " files are in a store outside the database, and were not read.");
+    }
+    return new VerificationReport(record.of(), found, faults, notes);
+  }
+
+  /**
+   * Returns whether the file tables exist. A database backed up before an upgrade may predate them.
+   */
+  private boolean fileTablesExist() {
+    return !sql.query(
+            "select 1 from information_schema.tables where table_schema = database()"
+                + " and table_name = 'attached_file'",
+            row -> 1,
+            List.of())
+        .isEmpty();
+  }
+
+  private static Attached row(ResultSet row) throws SQLException {
+    String file = row.getString(4);
+    return new Attached(
+        row.getString(1),
+        row.getLong(2),
+        recordedHash(row.getBytes(3)),
+        file == null ? "" : file,
+        row.getInt(5),
+        row.getBoolean(6),
+        row.getBoolean(7),
+        row.getBoolean(8));
+  }
+
+  /** Reads the file hash from the entry. Unparseable content is reported by the journal check. */
+  private static String recordedHash(byte[] content) {
+    try {
+      JsonNode entry = JSON.readTree(content);
+      return entry.path("what").path("file").path("sealed").asText();
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  private boolean isIntact(Attached attached) {
+    return attached.there() && attached.sealed().equals(hash(attached));
+  }
+
+  private String hash(Attached attached) {
+    MessageDigest sha256 = sha256();
+    for (int number = 0; number < attached.pieces(); number++) {
+      sql.query(
+              "select content from file_piece where partnership = ? and file = ? and number = ?",
+              row -> row.getBytes(1),
+              List.of(p.value(), attached.file(), number))
+          .forEach(sha256::update);
+    }
+    return HexFormat.of().formatHex(sha256.digest());
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+
+  private static IntegrityViolation violation(Attached attached) {
+    return new IntegrityViolation(
+        IntegrityViolation.Kind.FILE,
+        "The journal of " + attached.subject() + ", entry " + attached.place(),
+        attached.place(),
+        attached.there()
+            ? "the file that it attached is not as it was kept."
+            : "the file that it attached is gone, and nothing says that it was erased.");
+  }
+}

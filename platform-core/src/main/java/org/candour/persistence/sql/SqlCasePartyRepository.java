@@ -1,0 +1,223 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.casework.store.AccessRequestRow;
+import org.candour.casework.store.AccessScope;
+import org.candour.casework.store.CaseAccessProjection;
+import org.candour.casework.store.PartyRow;
+import org.candour.casework.store.Store;
+import org.candour.persistence.row.AsciiKeys;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+import org.jspecify.annotations.Nullable;
+
+public record SqlCasePartyRepository(Sql sql) implements Store.Parties {
+  private static final String WHERE_CASE = " where partnership = ? and case_id = ?";
+
+  @Override
+  public void replace(PartnershipId partnership, String caseId, CaseAccessProjection wanted) {
+    derive(partnership, caseId, wanted);
+    sql.update(
+        "update review_case set derived = null where partnership = ? and id = ?",
+        partnership.value(),
+        caseId);
+  }
+
+  /** Writes only the differences. The caller then updates the digest on the case row. */
+  void derive(PartnershipId partnership, String caseId, CaseAccessProjection wanted) {
+    write(partnership, caseId, of(partnership, caseId), wanted);
+  }
+
+  @Override
+  public void add(PartnershipId partnership, String caseId, CaseAccessProjection wanted) {
+    write(partnership, caseId, new CaseAccessProjection(List.of(), Set.of(), Map.of()), wanted);
+  }
+
+  private void write(
+      PartnershipId partnership,
+      String caseId,
+      CaseAccessProjection stored,
+      CaseAccessProjection wanted) {
+    List<Object> key = List.of(partnership.value(), caseId);
+    delete(
+        key,
+        "case_party",
+        "party",
+        removedKeys(stored.parties(), wanted.parties(), PartyRow::party));
+    insert(
+        key,
+        "case_party (partnership, case_id, party, valid_until)",
+        difference(wanted.parties(), stored.parties()).stream()
+            .map(row -> values(row.party(), row.until().orElse(null)))
+            .toList());
+    delete(
+        key,
+        "case_exclusion",
+        "person",
+        removedKeys(stored.excluded(), wanted.excluded(), PersonId::value));
+    insert(
+        key,
+        "case_exclusion (partnership, case_id, person)",
+        difference(wanted.excluded(), stored.excluded()).stream()
+            .map(person -> values(person.value()))
+            .toList());
+    Map<PersonId, Instant> asked = wanted.waiting();
+    delete(
+        key,
+        "case_request",
+        "person",
+        removedKeys(
+            stored.waiting().entrySet(), asked.entrySet(), waiting -> waiting.getKey().value()));
+    insert(
+        key,
+        "case_request (partnership, case_id, person, asked_at)",
+        difference(asked.entrySet(), stored.waiting().entrySet()).stream()
+            .map(
+                request ->
+                    values(
+                        request.getKey().value(), SqlTimestamps.forComparison(request.getValue())))
+            .toList());
+  }
+
+  private static <T> List<T> difference(Collection<T> all, Collection<T> without) {
+    List<T> left = new ArrayList<>(all);
+    left.removeAll(without);
+    return left;
+  }
+
+  private static <T> List<String> removedKeys(
+      Collection<T> all, Collection<T> wanted, java.util.function.Function<T, String> name) {
+    return difference(all, wanted).stream().map(name).toList();
+  }
+
+  private static List<@Nullable Object> values(@Nullable Object... values) {
+    return java.util.Arrays.asList(values);
+  }
+
+  private void delete(List<Object> key, String table, String column, List<String> gone) {
+    if (!gone.isEmpty()) {
+      List<Object> all = new ArrayList<>(key);
+      all.addAll(gone);
+      sql.update(
+          "delete from "
+              + table
+              + WHERE_CASE
+              + " and "
+              + column
+              + " in ("
+              + Sql.placeholders(gone)
+              + ")",
+          all.toArray());
+    }
+  }
+
+  private void insert(List<Object> key, String into, List<List<@Nullable Object>> rows) {
+    sql.insert(
+        into,
+        rows.stream()
+            .map(
+                row -> {
+                  List<@Nullable Object> all = new ArrayList<>(key);
+                  all.addAll(row);
+                  return all;
+                })
+            .toList(),
+        "");
+  }
+
+  /** A row from any of the three tables. */
+  private record Line(String kind, String name, Optional<java.sql.Timestamp> at) {}
+
+  @Override
+  public CaseAccessProjection of(PartnershipId partnership, String caseId) {
+    if (!AsciiKeys.allValid(caseId)) {
+      return new CaseAccessProjection(List.of(), Set.of(), Map.of());
+    }
+    List<Line> lines =
+        sql.query(
+            "select 'party' as kind, party as name, cast(valid_until as datetime(6)) as at_moment"
+                + " from case_party"
+                + WHERE_CASE
+                + " union all select 'excluded', person, null from case_exclusion"
+                + WHERE_CASE
+                + " union all select 'waiting', person, asked_at from case_request"
+                + WHERE_CASE,
+            SqlCasePartyRepository::line,
+            List.of(
+                partnership.value(),
+                caseId,
+                partnership.value(),
+                caseId,
+                partnership.value(),
+                caseId));
+    List<PartyRow> parties = new ArrayList<>();
+    Set<PersonId> excluded = new LinkedHashSet<>();
+    Map<PersonId, Instant> waiting = new LinkedHashMap<>();
+    for (Line line : lines) {
+      switch (line.kind()) {
+        case "party" ->
+            parties.add(
+                new PartyRow(
+                    line.name(),
+                    line.at().map(at -> at.toInstant().atOffset(ZoneOffset.UTC).toLocalDate())));
+        case "excluded" -> excluded.add(new PersonId(line.name()));
+        default -> waiting.put(new PersonId(line.name()), line.at().orElseThrow().toInstant());
+      }
+    }
+    return new CaseAccessProjection(parties, excluded, waiting);
+  }
+
+  @Override
+  public List<String> casesExcluding(PartnershipId partnership, PersonId person) {
+    return sql.query(
+        "select case_id from case_exclusion where partnership = ? and person = ? order by case_id",
+        row -> row.getString(1),
+        List.of(partnership.value(), person.value()));
+  }
+
+  private static Line line(ResultSet row) throws SQLException {
+    return new Line(
+        row.getString("kind"),
+        row.getString("name"),
+        Optional.ofNullable(row.getTimestamp("at_moment")));
+  }
+
+  @Override
+  public List<AccessRequestRow> pendingAccessRequests(
+      PartnershipId partnership, AccessScope to, int most) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    String open = new CaseAccessSql(partnership, to).and("w.case_id", values);
+    values.add(most);
+    return sql.query(
+        "select c.reference, w.person, w.asked_at from case_request w join review_case c"
+            + " on c.partnership = w.partnership and c.id = w.case_id where w.partnership = ?"
+            + open
+            + " order by w.asked_at, w.case_id, w.person limit ?",
+        row ->
+            new AccessRequestRow(
+                row.getString(1), new PersonId(row.getString(2)), row.getTimestamp(3).toInstant()),
+        values);
+  }
+
+  @Override
+  public List<String> casesWithoutParties(PartnershipId partnership, int most) {
+    return sql.query(
+        "select c.id from review_case c where c.partnership = ? and not exists (select 1 from"
+            + " case_party q where q.partnership = c.partnership and q.case_id = c.id"
+            + " and q.party = ?) order by c.id limit ?",
+        row -> row.getString(1),
+        List.of(partnership.value(), CaseAccessProjection.READS, most));
+  }
+}

@@ -1,0 +1,398 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.temporal.ChronoField;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.casework.store.AccessScope;
+import org.candour.casework.store.CaseAccessProjection;
+import org.candour.casework.store.CaseFilter;
+import org.candour.casework.store.CaseRow;
+import org.candour.casework.store.DueRow;
+import org.candour.casework.store.PageOfCases;
+import org.candour.casework.store.Store;
+import org.candour.criteria.CaseSubject;
+import org.candour.persistence.row.AsciiKeys;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.proof.ByteString;
+import org.candour.tenancy.PartnershipId;
+import org.jspecify.annotations.Nullable;
+
+public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implements Store.Cases {
+  /** The number of digest bytes stored, enough to tell apart the row sets of one case. */
+  private static final int DIGEST_BYTES = 8;
+
+  @Override
+  public long nextReference(PartnershipId partnership, int year) {
+    // the counter row stays locked until the transaction ends, so no number is skipped or reused
+    return sql.lastInsertId(
+        "insert into reference_counter (partnership, for_year, last_given)"
+            + " values (?, ?, last_insert_id(1))"
+            + " on duplicate key update last_given = last_insert_id(last_given + 1)",
+        partnership.value(),
+        year);
+  }
+
+  @Override
+  public void open(PartnershipId partnership, CaseRow row) {
+    journals.begin(partnership, row.id(), "case");
+    sql.update(
+        "insert into review_case (partnership, id, reference, opened_at, kind, status, next_due_at,"
+            + " updated_at, tag, reckoned_by, about) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        partnership.value(),
+        row.id(),
+        row.reference(),
+        SqlTimestamps.forStorage(row.openedAt()),
+        row.kind(),
+        row.status(),
+        row.nextDueAt().map(SqlTimestamps::forStorage).orElse(null),
+        SqlTimestamps.forStorage(row.updatedAt()),
+        row.tag().array(),
+        row.calendar(),
+        row.about().serialise());
+  }
+
+  @Override
+  public Optional<CaseRow> byId(PartnershipId partnership, String id) {
+    return findByColumn(partnership, "id", id);
+  }
+
+  @Override
+  public Optional<CaseRow> byReference(PartnershipId partnership, String reference) {
+    return findByColumn(partnership, "reference", reference);
+  }
+
+  @Override
+  public List<CaseRow> received(PartnershipId partnership, Instant from, Instant to) {
+    return sql.query(
+        "select * from review_case where partnership = ? and opened_at >= ? and opened_at < ?"
+            + " order by id",
+        SqlCaseRepository::row,
+        List.of(partnership.value(), SqlTimestamps.forStorage(from), SqlTimestamps.forStorage(to)));
+  }
+
+  @Override
+  public List<CaseRow> openAfter(PartnershipId partnership, String id, int most) {
+    return sql.query(
+        "select * from review_case where partnership = ? and status = 'open' and id > ?"
+            + " order by id limit ?",
+        SqlCaseRepository::row,
+        List.of(partnership.value(), id, most));
+  }
+
+  @Override
+  public List<CaseRow> withOutdatedCalendar(
+      PartnershipId partnership, String calendar, String id, int most) {
+    // "less than or greater than" can use the index; "not equal" cannot
+    return sql.query(
+        "select * from review_case where partnership = ? and status = 'open'"
+            + " and (reckoned_by < ? or reckoned_by > ?) and id > ? order by id limit ?",
+        SqlCaseRepository::row,
+        List.of(partnership.value(), calendar, calendar, id, most));
+  }
+
+  @Override
+  public List<CaseRow> withoutProjectedSubject(PartnershipId partnership, int most) {
+    return sql.query(
+        "select * from review_case where partnership = ? and about is null order by id limit ?",
+        SqlCaseRepository::row,
+        List.of(partnership.value(), most));
+  }
+
+  @Override
+  public void updateSubject(PartnershipId partnership, String id, CaseSubject who) {
+    sql.update(
+        "update review_case set about = ? where partnership = ? and id = ?",
+        who.serialise(),
+        partnership.value(),
+        id);
+  }
+
+  @Override
+  public void updateRetention(PartnershipId partnership, String id, boolean held, boolean erased) {
+    sql.update(
+        "update review_case set held = ?, erased_at = if(?, updated_at, null)"
+            + " where partnership = ? and id = ?",
+        held,
+        erased,
+        partnership.value(),
+        id);
+  }
+
+  @Override
+  public List<CaseRow> onHold(PartnershipId partnership, AccessScope to) {
+    return oldestFirst(partnership, to, "c.held", List.of());
+  }
+
+  @Override
+  public List<CaseRow> ended(PartnershipId partnership, AccessScope to, Instant receivedBefore) {
+    return oldestFirst(
+        partnership,
+        to,
+        "not c.held and c.status <> 'open' and c.opened_at < ?"
+            + " and (c.erased_at is null or c.erased_at < c.updated_at)",
+        List.of(SqlTimestamps.forComparison(receivedBefore)));
+  }
+
+  private List<CaseRow> oldestFirst(
+      PartnershipId partnership, AccessScope to, String test, List<Object> parameters) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    values.addAll(parameters);
+    String condition = test + new CaseAccessSql(partnership, to).and("c.id", values);
+    return sql.query(
+        "select c.* from review_case c where c.partnership = ? and "
+            + condition
+            + " order by c.opened_at, c.id",
+        SqlCaseRepository::row,
+        values);
+  }
+
+  @Override
+  public List<CaseRow> accessibleTo(PartnershipId partnership, AccessScope to) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    String condition = new CaseAccessSql(partnership, to).and("c.id", values);
+    return sql.query(
+        "select c.* from review_case c where c.partnership = ?" + condition + " order by c.id desc",
+        SqlCaseRepository::row,
+        values);
+  }
+
+  @Override
+  public Set<String> containingWords(
+      PartnershipId partnership, Collection<String> cases, List<String> words) {
+    if (cases.isEmpty() || words.isEmpty()) {
+      return Set.of();
+    }
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    values.addAll(cases);
+    words.forEach(word -> values.add("%" + escapeLike(word) + "%"));
+    return Set.copyOf(
+        sql.query(
+            "select distinct subject from personal_value where partnership = ? and subject in ("
+                + Sql.placeholders(cases)
+                + ")"
+                + " and convert(content using utf8mb4) collate utf8mb4_general_ci like ?"
+                    .repeat(words.size()),
+            row -> row.getString(1),
+            values));
+  }
+
+  @Override
+  public boolean lock(PartnershipId partnership, CaseRow row) {
+    return !sql.query(
+            "select id from review_case where partnership = ? and id = ? and tag = ? for update",
+            found -> found.getString(1),
+            List.of(partnership.value(), row.id(), row.tag().array()))
+        .isEmpty();
+  }
+
+  @Override
+  public List<CaseRow> atMeeting(PartnershipId partnership, String body, String meeting) {
+    if (!AsciiKeys.allValid(body, meeting)) {
+      return List.of();
+    }
+    return sql.query(
+        "select c.* from review_case c where c.partnership = ? and c.id in (select i.case_id"
+            + " from meeting_item i where i.partnership = ? and i.body = ? and i.meeting = ?)"
+            + " order by c.id",
+        SqlCaseRepository::row,
+        List.of(partnership.value(), partnership.value(), body, meeting));
+  }
+
+  private Optional<CaseRow> findByColumn(PartnershipId partnership, String column, String key) {
+    return AsciiKeys.allValid(key)
+        ? sql
+            .query(
+                "select * from review_case where partnership = ? and " + column + " = ?",
+                SqlCaseRepository::row,
+                List.of(partnership.value(), key))
+            .stream()
+            .findFirst()
+        : Optional.empty();
+  }
+
+  @Override
+  public void update(
+      PartnershipId partnership, CaseRow row, CaseAccessProjection openings, List<DueRow> due) {
+    byte[] derived = digest(openings, due);
+    if (!update(partnership, row, derived, " and derived = ?", derived)) {
+      new SqlCasePartyRepository(sql).derive(partnership, row.id(), openings);
+      new SqlDueDateRepository(sql).replace(partnership, row.id(), due);
+      update(partnership, row, derived, "");
+    }
+  }
+
+  /** Digests the case's projection rows, independently of their order. */
+  private static byte[] digest(CaseAccessProjection openings, List<DueRow> due) {
+    List<Object> rows = new ArrayList<>(openings.parties());
+    rows.addAll(openings.excluded());
+    rows.addAll(openings.waiting().entrySet());
+    due.forEach(row -> rows.add(line(row)));
+    String all = rows.stream().map(Object::toString).sorted().collect(Collectors.joining("\n"));
+    return Arrays.copyOf(ByteString.utf8(all).sha256().array(), DIGEST_BYTES);
+  }
+
+  /** Serialises a row for the digest, more compactly and quickly than {@code toString}. */
+  private static String line(DueRow row) {
+    return String.join(
+        "|",
+        row.review().orElse(""),
+        row.rule(),
+        row.step(),
+        row.owes(),
+        Integer.toString(row.rung()),
+        row.occurrence(),
+        row.dueAt().getEpochSecond() + "." + row.dueAt().get(ChronoField.NANO_OF_SECOND),
+        row.state());
+  }
+
+  private boolean update(
+      PartnershipId partnership, CaseRow row, byte[] derived, String where, Object... asked) {
+    List<@Nullable Object> values =
+        new ArrayList<>(
+            Arrays.asList(
+                row.kind(),
+                row.status(),
+                row.nextDueAt().map(SqlTimestamps::forStorage).orElse(null),
+                SqlTimestamps.forStorage(row.updatedAt()),
+                row.tag().array(),
+                row.calendar(),
+                row.about().serialise(),
+                derived,
+                partnership.value(),
+                row.id()));
+    values.addAll(Arrays.asList(asked));
+    return sql.update(
+            "update review_case set kind = ?, status = ?, next_due_at = ?, updated_at = ?, tag = ?,"
+                + " reckoned_by = ?, about = ?, derived = ?, changed = null where partnership = ?"
+                + " and id = ?"
+                + where,
+            values.toArray())
+        > 0;
+  }
+
+  @Override
+  public PageOfCases list(
+      PartnershipId partnership, AccessScope to, CaseFilter filter, int number) {
+    if (!isValidFilter(filter)) {
+      return new PageOfCases(List.of(), number, 0);
+    }
+    CaseAccessSql open = new CaseAccessSql(partnership, to);
+    long total = total(partnership, open, filter);
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    String fromWhere = where(filter, values) + open.and("c.id", values);
+    values.add(PageOfCases.SIZE);
+    values.add((number - 1L) * PageOfCases.SIZE);
+    String page = "select c.*" + fromWhere + " order by c.id desc limit ? offset ?";
+    return new PageOfCases(sql.query(page, SqlCaseRepository::row, values), number, total);
+  }
+
+  @Override
+  public long countUpTo(PartnershipId partnership, AccessScope to, CaseFilter filter, long most) {
+    if (!isValidFilter(filter)) {
+      return 0;
+    }
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    String fromWhere =
+        where(filter, values) + new CaseAccessSql(partnership, to).and("c.id", values);
+    values.add(most);
+    return sql.query(
+            "select count(*) from (select 1" + fromWhere + " limit ?) m",
+            row -> row.getLong(1),
+            values)
+        .get(0);
+  }
+
+  @Override
+  public List<CaseRow> older(
+      PartnershipId partnership, AccessScope to, CaseFilter filter, String id, int most) {
+    if (!isValidFilter(filter)) {
+      return List.of();
+    }
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    String fromWhere =
+        where(filter, values) + new CaseAccessSql(partnership, to).and("c.id", values);
+    if (!id.isEmpty()) {
+      values.add(id);
+    }
+    values.add(most);
+    return sql.query(
+        "select c.*"
+            + fromWhere
+            + (id.isEmpty() ? "" : " and c.id < ?")
+            + " order by c.id desc limit ?",
+        SqlCaseRepository::row,
+        values);
+  }
+
+  /**
+   * Counts the matching cases. As in {@link DueQuery}, excluded cases are counted separately and
+   * subtracted.
+   */
+  private long total(PartnershipId partnership, CaseAccessSql open, CaseFilter filter) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    String all = "select count(*)" + where(filter, values);
+    String text;
+    if (open.to().everyCase()) {
+      values.add(partnership.value());
+      String excluded = "select count(*)" + where(filter, values);
+      text =
+          "select (" + all + ") - (" + excluded + " and " + open.isExcluded("c.id", values) + ")";
+    } else {
+      text = all + open.and("c.id", values);
+    }
+    return sql.query(text, row -> row.getLong(1), values).get(0);
+  }
+
+  private static boolean isValidFilter(CaseFilter filter) {
+    return Stream.of(filter.status(), filter.kind(), filter.referenceStart())
+        .flatMap(Optional::stream)
+        .allMatch(AsciiKeys::isPrintable);
+  }
+
+  private static String where(CaseFilter filter, List<Object> values) {
+    StringBuilder where = new StringBuilder(" from review_case c where c.partnership = ?");
+    filter.status().ifPresent(status -> add(where, values, " and c.status = ?", status));
+    filter.kind().ifPresent(kind -> add(where, values, " and c.kind = ?", kind));
+    filter
+        .referenceStart()
+        .ifPresent(start -> add(where, values, " and c.reference like ?", escapeLike(start) + "%"));
+    return where.toString();
+  }
+
+  private static void add(StringBuilder where, List<Object> values, String test, String value) {
+    where.append(test);
+    values.add(value);
+  }
+
+  private static String escapeLike(String start) {
+    return start.replace("\\", "\\\\").replace("%", "\\%").replace("_", "\\_");
+  }
+
+  static CaseSubject parseSubject(@Nullable String kept) {
+    return kept == null ? CaseSubject.unknown() : CaseSubject.parse(kept);
+  }
+
+  static CaseRow row(ResultSet row) throws SQLException {
+    return new CaseRow(
+        row.getString("id"),
+        row.getString("reference"),
+        row.getTimestamp("opened_at").toInstant(),
+        row.getString("kind"),
+        row.getString("status"),
+        Optional.ofNullable(row.getTimestamp("next_due_at")).map(Timestamp::toInstant),
+        row.getTimestamp("updated_at").toInstant(),
+        ByteString.of(row.getBytes("tag")),
+        row.getString("reckoned_by"),
+        parseSubject(row.getString("about")));
+  }
+}

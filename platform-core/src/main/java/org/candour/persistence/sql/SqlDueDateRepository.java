@@ -1,0 +1,134 @@
+package org.candour.persistence.sql;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import org.candour.casework.store.AccessScope;
+import org.candour.casework.store.DueFilter;
+import org.candour.casework.store.DueItem;
+import org.candour.casework.store.DueRow;
+import org.candour.casework.store.Store;
+import org.candour.persistence.row.OptionalKeyColumns;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.tenancy.PartnershipId;
+
+public record SqlDueDateRepository(Sql sql) implements Store.DueDates {
+  private static final String COLUMNS =
+      "due (partnership, subject, line, review, rule, step, owes, rung, occurrence, due_at, state)";
+
+  private static final String UPSERT_CLAUSE =
+      " on duplicate key update review = values(review), rule = values(rule), step = values(step),"
+          + " owes = values(owes), rung = values(rung), occurrence = values(occurrence),"
+          + " due_at = values(due_at), state = values(state)";
+
+  /** A row with its line number, which serves only to distinguish a subject's rows. */
+  private record Line(int number, DueRow row) {}
+
+  @Override
+  public void replace(PartnershipId partnership, String subject, List<DueRow> wanted) {
+    List<DueRow> missing = new ArrayList<>(wanted);
+    Deque<Integer> spare = new ArrayDeque<>();
+    int last = 0;
+    for (Line line : lines(partnership, subject, "line")) {
+      last = line.number();
+      if (!missing.remove(line.row())) {
+        spare.add(line.number());
+      }
+    }
+    List<List<Object>> written = new ArrayList<>();
+    for (DueRow row : missing) {
+      written.add(columns(partnership, subject, spare.isEmpty() ? ++last : spare.remove(), row));
+    }
+    sql.insert(COLUMNS, written, UPSERT_CLAUSE);
+    if (!spare.isEmpty()) {
+      List<Object> gone = new ArrayList<>(List.of(partnership.value(), subject));
+      gone.addAll(spare);
+      sql.update(
+          "delete from due where partnership = ? and subject = ? and line in ("
+              + Sql.placeholders(spare)
+              + ")",
+          gone.toArray());
+    }
+  }
+
+  @Override
+  public void add(PartnershipId partnership, String subject, List<DueRow> rows) {
+    List<List<Object>> written = new ArrayList<>();
+    rows.forEach(row -> written.add(columns(partnership, subject, written.size() + 1, row)));
+    sql.insert(COLUMNS, written, "");
+  }
+
+  private static List<Object> columns(
+      PartnershipId partnership, String subject, int line, DueRow row) {
+    return List.of(
+        partnership.value(),
+        subject,
+        line,
+        row.review().orElse(""),
+        row.rule(),
+        row.step(),
+        row.owes(),
+        row.rung(),
+        row.occurrence(),
+        SqlTimestamps.forStorage(row.dueAt()),
+        row.state());
+  }
+
+  private List<Line> lines(PartnershipId partnership, String subject, String order) {
+    return sql.query(
+        "select line, review, rule, step, owes, rung, occurrence, due_at, state from due"
+            + " where partnership = ? and subject = ? order by "
+            + order,
+        row ->
+            new Line(
+                row.getInt(1),
+                new DueRow(
+                    OptionalKeyColumns.review(row.getString(2)),
+                    row.getString(3),
+                    row.getString(4),
+                    row.getString(5),
+                    row.getInt(6),
+                    row.getString(7),
+                    row.getTimestamp(8).toInstant(),
+                    row.getString(9))),
+        List.of(partnership.value(), subject));
+  }
+
+  @Override
+  public List<DueRow> of(PartnershipId partnership, String subject) {
+    return lines(partnership, subject, "due_at, line").stream().map(Line::row).toList();
+  }
+
+  @Override
+  public long count(PartnershipId partnership, AccessScope to, DueFilter filter) {
+    return new DueQuery(partnership, to, filter).count(sql);
+  }
+
+  @Override
+  public long countUpTo(PartnershipId partnership, AccessScope to, DueFilter filter, long most) {
+    return new DueQuery(partnership, to, filter).countUpTo(sql, most);
+  }
+
+  @Override
+  public List<DueItem> list(
+      PartnershipId partnership, AccessScope to, DueFilter filter, int number) {
+    return next(partnership, to, filter, (number - 1L) * DueItem.PAGE, DueItem.PAGE);
+  }
+
+  @Override
+  public List<DueItem> next(
+      PartnershipId partnership, AccessScope to, DueFilter filter, long before, int most) {
+    return new DueQuery(partnership, to, filter).rows(sql, before, most);
+  }
+
+  @Override
+  public Map<String, Instant> earliest(
+      PartnershipId partnership, AccessScope to, List<String> caseIds) {
+    return caseIds.isEmpty()
+        ? Map.of()
+        : new DueQuery(partnership, to, DueFilter.all()).earliest(sql, caseIds);
+  }
+}

@@ -1,0 +1,172 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.store.files.FileRepository;
+import org.candour.casework.store.files.FileRow;
+import org.candour.casework.store.files.FileRow.Scan;
+import org.candour.persistence.row.AsciiKeys;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.proof.ByteString;
+import org.candour.tenancy.PartnershipId;
+
+/** The JDBC repository for attached files and their chunks. */
+public record SqlFileRepository(Sql sql) implements FileRepository {
+  private static final String ROWS =
+      "select f.*, e.place from attached_file f left join file_entry e"
+          + " on e.partnership = f.partnership and e.file = f.id where f.partnership = ?";
+
+  @Override
+  public void begin(PartnershipId partnership, String id, boolean outside, Instant at) {
+    sql.update(
+        "insert into attached_file (partnership, id, pieces, outside, scan, begun_at)"
+            + " values (?, ?, 0, ?, ?, ?)",
+        partnership.value(),
+        id,
+        outside,
+        Scan.WAITS.name(),
+        SqlTimestamps.forStorage(at));
+  }
+
+  @Override
+  public void put(PartnershipId partnership, String id, int number, ByteString piece) {
+    sql.update(
+        "insert into file_piece (partnership, file, number, content) values (?, ?, ?, ?)",
+        partnership.value(),
+        id,
+        number,
+        piece.array());
+  }
+
+  @Override
+  public Optional<ByteString> chunk(PartnershipId partnership, String id, int number) {
+    return sql
+        .query(
+            "select content from file_piece where partnership = ? and file = ? and number = ?",
+            row -> ByteString.of(row.getBytes(1)),
+            List.of(partnership.value(), id, number))
+        .stream()
+        .findFirst();
+  }
+
+  @Override
+  public boolean complete(
+      PartnershipId partnership, String id, ByteString key, int pieces, Scan scan) {
+    return sql.update(
+            "update attached_file set sealed_key = ?, pieces = ?, scan = ?"
+                + " where partnership = ? and id = ? and sealed_key is null",
+            key.array(),
+            pieces,
+            scan.name(),
+            partnership.value(),
+            id)
+        > 0;
+  }
+
+  @Override
+  public boolean attach(PartnershipId partnership, String id, String subject, long place) {
+    return sql.update(
+            "insert into file_entry (partnership, subject, place, file)"
+                + " select partnership, ?, ?, id from attached_file"
+                + " where partnership = ? and id = ? and sealed_key is not null",
+            subject,
+            place,
+            partnership.value(),
+            id)
+        > 0;
+  }
+
+  @Override
+  public List<FileRow> of(PartnershipId partnership, String subject) {
+    return sql.query(
+        ROWS + " and e.subject = ? order by e.place",
+        SqlFileRepository::row,
+        List.of(partnership.value(), subject));
+  }
+
+  @Override
+  public Optional<FileRow> find(PartnershipId partnership, String id) {
+    return AsciiKeys.allValid(id)
+        ? sql
+            .query(ROWS + " and f.id = ?", SqlFileRepository::row, List.of(partnership.value(), id))
+            .stream()
+            .findFirst()
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean recordScan(PartnershipId partnership, String id, Scan scan) {
+    return sql.update(
+            "update attached_file set scan = ? where partnership = ? and id = ?",
+            scan.name(),
+            partnership.value(),
+            id)
+        > 0;
+  }
+
+  @Override
+  public List<FileRow> unscanned(PartnershipId partnership, int most) {
+    return sql.query(
+        ROWS
+            + " and f.scan = ? and e.place is not null and f.sealed_key is not null"
+            + " order by f.id limit ?",
+        SqlFileRepository::row,
+        List.of(partnership.value(), Scan.WAITS.name(), most));
+  }
+
+  @Override
+  public boolean erase(PartnershipId partnership, String subject, long place) {
+    List<String> files =
+        sql.query(
+            "select file from file_entry where partnership = ? and subject = ? and place = ?",
+            row -> row.getString(1),
+            List.of(partnership.value(), subject, place));
+    for (String file : files) {
+      sql.update(
+          "delete from file_piece where partnership = ? and file = ?", partnership.value(), file);
+      sql.update(
+          "update attached_file set sealed_key = null where partnership = ? and id = ?",
+          partnership.value(),
+          file);
+    }
+    return !files.isEmpty();
+  }
+
+  @Override
+  public List<FileRow> removable(PartnershipId partnership, Instant before, int most) {
+    return sql.query(
+        ROWS
+            + " and ((e.place is null and f.begun_at < ? and not exists (select 1 from pack_copy c"
+            + " where c.partnership = f.partnership and c.file = f.id))"
+            + " or (e.place is null and f.sealed_key is null and f.pieces > 0)"
+            + " or (e.place is not null and f.sealed_key is null)) order by f.id limit ?",
+        SqlFileRepository::row,
+        List.of(partnership.value(), SqlTimestamps.forComparison(before), most));
+  }
+
+  @Override
+  public boolean remove(PartnershipId partnership, String id) {
+    sql.update(
+        "delete from file_piece where partnership = ? and file = ?", partnership.value(), id);
+    sql.update(
+        "delete from file_entry where partnership = ? and file = ?", partnership.value(), id);
+    return sql.update(
+            "delete from attached_file where partnership = ? and id = ?", partnership.value(), id)
+        > 0;
+  }
+
+  private static FileRow row(ResultSet row) throws SQLException {
+    long place = row.getLong("place");
+    Optional<Long> entry = row.wasNull() ? Optional.empty() : Optional.of(place);
+    return new FileRow(
+        row.getString("id"),
+        entry,
+        Optional.ofNullable(row.getBytes("sealed_key")).map(ByteString::of),
+        row.getInt("pieces"),
+        row.getBoolean("outside"),
+        Scan.valueOf(row.getString("scan")));
+  }
+}

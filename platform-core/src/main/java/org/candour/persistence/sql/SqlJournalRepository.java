@@ -1,0 +1,227 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.casework.store.Store;
+import org.candour.casework.store.StoredEntry;
+import org.candour.casework.store.StoredValue;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.proof.ByteString;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JDBC repository for journals. The primary key resolves concurrent appends: the second writer
+ * of a sequence number gets a duplicate key error.
+ */
+public final class SqlJournalRepository implements Store.Journals {
+  private static final String ENTRIES =
+      "select s.kind as subject_kind, e.subject, e.place, e.kind, e.format, e.happened_from,"
+          + " e.happened_day, e.recorded, e.person, e.framework, e.calendar, e.content,"
+          + " e.previous_hash, e.hash from subject s join journal_entry e"
+          + " on e.partnership = s.partnership and e.subject = s.id where s.partnership = ? and ";
+
+  private static final String VALUES =
+      "select subject, place, id, salt, content, erased_at from personal_value"
+          + " where partnership = ? and ";
+
+  private final Sql sql;
+  private final Set<List<String>> begun = new HashSet<>();
+
+  public SqlJournalRepository(Sql sql) {
+    this.sql = sql;
+  }
+
+  @Override
+  public List<StoredEntry> of(PartnershipId partnership, String subject) {
+    return sql.query(
+        ENTRIES + "s.id = ? order by e.place",
+        SqlJournalRepository::entry,
+        List.of(partnership.value(), subject));
+  }
+
+  @Override
+  public List<StoredEntry> after(PartnershipId partnership, String subject, long place) {
+    return sql.query(
+        ENTRIES + "s.id = ? and e.place > ? order by e.place",
+        SqlJournalRepository::entry,
+        List.of(partnership.value(), subject, place));
+  }
+
+  @Override
+  public List<StoredEntry> newest(PartnershipId partnership, String subject, int most, long newer) {
+    return sql.query(
+        ENTRIES + "s.id = ? order by e.place desc limit ? offset ?",
+        SqlJournalRepository::entry,
+        List.of(partnership.value(), subject, most, newer));
+  }
+
+  @Override
+  public List<StoredEntry> ofAll(PartnershipId partnership, Collection<String> subjects) {
+    return subjects.isEmpty()
+        ? List.of()
+        : sql.query(
+            ENTRIES + "s.id in (" + Sql.placeholders(subjects) + ") order by e.subject, e.place",
+            SqlJournalRepository::entry,
+            keys(partnership, subjects));
+  }
+
+  @Override
+  public List<StoredValue> valuesOfAll(PartnershipId partnership, Collection<String> subjects) {
+    return subjects.isEmpty()
+        ? List.of()
+        : sql.query(
+            VALUES + "subject in (" + Sql.placeholders(subjects) + ") order by subject, place, id",
+            SqlJournalRepository::value,
+            keys(partnership, subjects));
+  }
+
+  @Override
+  public Map<String, Long> valueSizes(PartnershipId partnership, Collection<String> subjects) {
+    if (subjects.isEmpty()) {
+      return Map.of();
+    }
+    return sql
+        .query(
+            "select subject, sum(length(content)) from personal_value where partnership = ?"
+                + " and subject in ("
+                + Sql.placeholders(subjects)
+                + ") group by subject",
+            row -> Map.entry(row.getString(1), row.getLong(2)),
+            keys(partnership, subjects))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  private static List<Object> keys(PartnershipId partnership, Collection<String> subjects) {
+    List<Object> keys = new ArrayList<>(subjects.size() + 1);
+    keys.add(partnership.value());
+    keys.addAll(subjects);
+    return keys;
+  }
+
+  private static StoredEntry entry(ResultSet row) throws SQLException {
+    return new StoredEntry(
+        row.getString(2),
+        row.getString(1),
+        row.getLong(3),
+        row.getString(4),
+        row.getInt(5),
+        row.getTimestamp(6).toInstant(),
+        Optional.ofNullable(row.getObject(7, LocalDate.class)),
+        row.getTimestamp(8).toInstant(),
+        new PersonId(row.getString(9)),
+        row.getInt(10),
+        row.getInt(11),
+        ByteString.of(row.getBytes(12)),
+        ByteString.of(row.getBytes(13)),
+        ByteString.of(row.getBytes(14)));
+  }
+
+  private static StoredValue value(ResultSet row) throws SQLException {
+    return new StoredValue(
+        row.getString(3),
+        row.getString(1),
+        row.getLong(2),
+        Optional.ofNullable(row.getBytes(4)).map(ByteString::of),
+        Optional.ofNullable(row.getBytes(5)).map(ByteString::of),
+        Optional.ofNullable(row.getTimestamp(6)).map(Timestamp::toInstant));
+  }
+
+  @Override
+  public void append(
+      PartnershipId partnership, List<StoredEntry> entries, List<StoredValue> values) {
+    StoredEntry first = entries.get(0);
+    if (first.place() == 1) {
+      begin(partnership, first.subject(), first.subjectKind());
+    }
+    sql.insert(
+        "journal_entry (partnership, subject, place, kind, format, happened_from, happened_day,"
+            + " recorded, person, framework, calendar, content, previous_hash, hash)",
+        entries.stream().map(entry -> columns(partnership, entry)).toList(),
+        "");
+    sql.insert(
+        "personal_value (partnership, subject, place, id, salt, content, erased_at)",
+        values.stream().map(value -> columns(partnership, value)).toList(),
+        "");
+  }
+
+  private static List<@Nullable Object> columns(PartnershipId partnership, StoredEntry entry) {
+    return Arrays.asList(
+        partnership.value(),
+        entry.subject(),
+        entry.place(),
+        entry.kind(),
+        entry.format(),
+        SqlTimestamps.forStorage(entry.happenedFrom()),
+        entry.happenedDay().orElse(null),
+        SqlTimestamps.forStorage(entry.recorded()),
+        entry.person().value(),
+        entry.framework(),
+        entry.calendar(),
+        entry.content().array(),
+        entry.previous().array(),
+        entry.hash().array());
+  }
+
+  private static List<@Nullable Object> columns(PartnershipId partnership, StoredValue value) {
+    return Arrays.asList(
+        partnership.value(),
+        value.subject(),
+        value.place(),
+        value.id(),
+        value.salt().map(ByteString::array).orElse(null),
+        value.content().map(ByteString::array).orElse(null),
+        value.erasedAt().map(SqlTimestamps::forStorage).orElse(null));
+  }
+
+  /** Creates the journal's subject row unless it already exists. */
+  @Override
+  public void begin(PartnershipId partnership, String subject, String kind) {
+    if (begun.add(List.of(partnership.value(), subject))) {
+      sql.insertNew(
+          "insert into subject (partnership, id, kind) values (?, ?, ?)",
+          partnership.value(),
+          subject,
+          kind);
+    }
+  }
+
+  @Override
+  public List<StoredValue> values(PartnershipId partnership, String subject) {
+    return sql.query(
+        VALUES + "subject = ? order by place, id",
+        SqlJournalRepository::value,
+        List.of(partnership.value(), subject));
+  }
+
+  @Override
+  public boolean erase(PartnershipId partnership, String subject, String value, Instant at) {
+    return sql.update(
+            "update personal_value set salt = null, content = null, erased_at = ?"
+                + " where partnership = ? and subject = ? and id = ? and erased_at is null",
+            SqlTimestamps.forStorage(at),
+            partnership.value(),
+            subject,
+            value)
+        > 0;
+  }
+
+  @Override
+  public int eraseCopies(PartnershipId partnership, String subject) {
+    return new ErasureTargets(sql).deleteCopies(partnership, subject);
+  }
+}

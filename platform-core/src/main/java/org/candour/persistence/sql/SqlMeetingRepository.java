@@ -1,0 +1,187 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.casework.store.AccessScope;
+import org.candour.casework.store.CaseMeetingRow;
+import org.candour.casework.store.MeetingItemRow;
+import org.candour.casework.store.MeetingRow;
+import org.candour.casework.store.Store;
+import org.candour.persistence.row.AsciiKeys;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+
+public record SqlMeetingRepository(Sql sql) implements Store.Meetings {
+
+  @Override
+  public void upsert(PartnershipId partnership, MeetingRow meeting) {
+    sql.update(
+        "insert into meeting (partnership, body, meeting, starts_at, state, items)"
+            + " values (?, ?, ?, ?, ?, ?) on duplicate key update"
+            + " starts_at = values(starts_at), state = values(state), items = values(items)",
+        partnership.value(),
+        meeting.body(),
+        meeting.meeting(),
+        SqlTimestamps.forStorage(meeting.startsAt()),
+        meeting.state(),
+        meeting.items());
+  }
+
+  @Override
+  public Optional<MeetingRow> find(PartnershipId partnership, String body, String meeting) {
+    if (!AsciiKeys.allValid(body, meeting)) {
+      return Optional.empty();
+    }
+    return sql
+        .query(
+            "select * from meeting where partnership = ? and body = ? and meeting = ?",
+            SqlMeetingRepository::meeting,
+            List.of(partnership.value(), body, meeting))
+        .stream()
+        .findFirst();
+  }
+
+  @Override
+  public List<MeetingRow> between(
+      PartnershipId partnership, AccessScope to, Instant from, Instant until) {
+    List<Object> values = new ArrayList<>();
+    CaseAccessSql cases = new CaseAccessSql(partnership, to);
+    String shown =
+        cases.notExcluded("i.case_id", values)
+            + " and ("
+            + cases.reads("i.case_id", "i.review", values)
+            + " or (i.state = 'listed' and m.starts_at >= ? and exists (select 1 from item_guest g"
+            + " where g.partnership = i.partnership and g.body = i.body and g.meeting = i.meeting"
+            + " and g.item = i.item and g.person = ?)))";
+    values.add(SqlTimestamps.forComparison(LondonTime.startOf(to.day())));
+    values.add(to.person().value());
+    values.addAll(
+        List.of(
+            partnership.value(),
+            SqlTimestamps.forComparison(from),
+            SqlTimestamps.forComparison(until)));
+    return sql.query(
+        "select m.body, m.meeting, m.starts_at, m.state, (select count(*) from meeting_item i where"
+            + " i.partnership = m.partnership and i.body = m.body and i.meeting = m.meeting and "
+            + shown
+            + ") as items from meeting m where m.partnership = ? and m.starts_at >= ?"
+            + " and m.starts_at < ? order by m.starts_at, m.body, m.meeting",
+        SqlMeetingRepository::meeting,
+        values);
+  }
+
+  @Override
+  public Map<String, List<Instant>> calendar(PartnershipId partnership) {
+    return sql
+        .query(
+            "select body, meeting, starts_at, state, 0 as items from meeting where partnership = ?"
+                + " and state <> 'called-off' order by body, starts_at",
+            SqlMeetingRepository::meeting,
+            List.of(partnership.value()))
+        .stream()
+        .collect(
+            Collectors.groupingBy(
+                MeetingRow::body, Collectors.mapping(MeetingRow::startsAt, Collectors.toList())));
+  }
+
+  @Override
+  public void invite(
+      PartnershipId partnership, String body, String meeting, String item, PersonId person) {
+    sql.update(
+        "insert into item_guest (partnership, body, meeting, item, person) values (?, ?, ?, ?, ?)"
+            + " on duplicate key update item = values(item)",
+        partnership.value(),
+        body,
+        meeting,
+        item,
+        person.value());
+  }
+
+  @Override
+  public boolean uninvite(
+      PartnershipId partnership, String body, String meeting, String item, PersonId person) {
+    return sql.update(
+            "delete from item_guest where partnership = ? and body = ? and meeting = ? and item = ?"
+                + " and person = ?",
+            partnership.value(),
+            body,
+            meeting,
+            item,
+            person.value())
+        > 0;
+  }
+
+  @Override
+  public void upsertItem(PartnershipId partnership, MeetingItemRow item) {
+    sql.update(
+        "insert into meeting_item (partnership, body, meeting, item, case_id, review, step, state)"
+            + " values (?, ?, ?, ?, ?, ?, ?, ?) on duplicate key update case_id = values(case_id),"
+            + " review = values(review), step = values(step), state = values(state)",
+        partnership.value(),
+        item.body(),
+        item.meeting(),
+        item.item(),
+        item.caseId(),
+        item.review().orElse(null),
+        item.step().orElse(null),
+        item.state());
+  }
+
+  @Override
+  public List<MeetingItemRow> items(PartnershipId partnership, String body, String meeting) {
+    if (!AsciiKeys.allValid(body, meeting)) {
+      return List.of();
+    }
+    return sql.query(
+        "select * from meeting_item where partnership = ? and body = ? and meeting = ?"
+            + " order by item",
+        SqlMeetingRepository::item,
+        List.of(partnership.value(), body, meeting));
+  }
+
+  @Override
+  public List<CaseMeetingRow> ofCase(PartnershipId partnership, String caseId) {
+    if (!AsciiKeys.allValid(caseId)) {
+      return List.of();
+    }
+    return sql.query(
+        "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i"
+            + " join meeting m on m.partnership = i.partnership and m.body = i.body"
+            + " and m.meeting = i.meeting where i.partnership = ? and i.case_id = ?"
+            + " order by i.body, i.meeting, i.item",
+        row -> new CaseMeetingRow(meeting(row, "meeting_state"), item(row)),
+        List.of(partnership.value(), caseId));
+  }
+
+  static MeetingRow meeting(ResultSet row) throws SQLException {
+    return meeting(row, "state");
+  }
+
+  private static MeetingRow meeting(ResultSet row, String state) throws SQLException {
+    return new MeetingRow(
+        row.getString("body"),
+        row.getString("meeting"),
+        row.getTimestamp("starts_at").toInstant(),
+        row.getString(state),
+        row.getInt("items"));
+  }
+
+  private static MeetingItemRow item(ResultSet row) throws SQLException {
+    return new MeetingItemRow(
+        row.getString("body"),
+        row.getString("meeting"),
+        row.getString("item"),
+        row.getString("case_id"),
+        Optional.ofNullable(row.getString("review")),
+        Optional.ofNullable(row.getString("step")),
+        row.getString("state"));
+  }
+}

@@ -1,0 +1,87 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.store.AccessScope;
+import org.candour.casework.store.NoteRepository;
+import org.candour.casework.store.notes.OwnNoteRow;
+import org.candour.casework.store.notes.OwnTaskItem;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.proof.ByteString;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+
+public record SqlNoteRepository(Sql sql) implements NoteRepository {
+
+  @Override
+  public List<OwnNoteRow> of(PartnershipId partnership, String subject, PersonId person) {
+    return sql.query(
+        "select * from own_note where partnership = ? and subject = ? and person = ?"
+            + " order by about",
+        SqlNoteRepository::note,
+        List.of(partnership.value(), subject, person.value()));
+  }
+
+  @Override
+  public void put(PartnershipId partnership, OwnNoteRow note) {
+    sql.update(
+        "delete from own_note where partnership = ? and subject = ? and person = ? and about = ?",
+        partnership.value(),
+        note.subject(),
+        note.person().value(),
+        note.about());
+    if (note.content().length() > 0) {
+      sql.update(
+          "insert into own_note (partnership, subject, person, about, written_at, content, due_on,"
+              + " done) values (?, ?, ?, ?, ?, ?, ?, ?)",
+          partnership.value(),
+          note.subject(),
+          note.person().value(),
+          note.about(),
+          SqlTimestamps.forStorage(note.at()),
+          note.content().array(),
+          note.by().orElse(null),
+          note.done());
+    }
+  }
+
+  @Override
+  public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope to, int most) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value(), to.person().value()));
+    String open = new CaseAccessSql(partnership, to).and("n.subject", values);
+    values.add(most);
+    return sql.query(
+        "select n.*, c.reference from own_note n join review_case c"
+            + " on c.partnership = n.partnership and c.id = n.subject"
+            + " where n.partnership = ? and n.person = ? and n.due_on is not null and n.done = 0"
+            + open
+            + " order by n.due_on, n.subject, n.about limit ?",
+        row -> new OwnTaskItem(row.getString("reference"), note(row)),
+        values);
+  }
+
+  @Override
+  public int deleteForLeavers(PartnershipId partnership, LocalDate day) {
+    return sql.update(
+        "delete from own_note where partnership = ? and not exists (select 1 from appointment a"
+            + " where a.partnership = own_note.partnership and a.person = own_note.person"
+            + " and a.withdrawn = 0 and (a.valid_until is null or a.valid_until >= ?))",
+        partnership.value(),
+        day);
+  }
+
+  static OwnNoteRow note(ResultSet row) throws SQLException {
+    return new OwnNoteRow(
+        row.getString("subject"),
+        new PersonId(row.getString("person")),
+        row.getString("about"),
+        row.getTimestamp("written_at").toInstant(),
+        ByteString.of(row.getBytes("content")),
+        Optional.ofNullable(row.getObject("due_on", LocalDate.class)),
+        row.getBoolean("done"));
+  }
+}

@@ -1,0 +1,157 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.store.packs.PackCopyRow;
+import org.candour.casework.store.packs.PackCopyRow.State;
+import org.candour.casework.store.packs.PackFailure;
+import org.candour.casework.store.packs.PackRepository;
+import org.candour.casework.store.packs.PackRow;
+import org.candour.persistence.row.SqlTimestamps;
+import org.candour.proof.ByteString;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+
+/** The JDBC repository for packs and their generated files. */
+public record SqlPackRepository(Sql sql) implements PackRepository {
+  private static final String WHERE_COPY = " where partnership = ? and pack = ? and readers = ?";
+
+  @Override
+  public void begin(PartnershipId partnership, PackRow pack) {
+    sql.update(
+        "insert into pack (partnership, id, subject, about, number, person, made_at)"
+            + " values (?, ?, ?, ?, ?, ?, ?)",
+        partnership.value(),
+        pack.id(),
+        pack.subject(),
+        pack.about(),
+        pack.number(),
+        pack.person().value(),
+        SqlTimestamps.forStorage(pack.made()));
+  }
+
+  @Override
+  public List<PackRow> of(PartnershipId partnership, String subject, String about) {
+    return sql.query(
+        "select * from pack where partnership = ? and subject = ? and about = ? order by number",
+        SqlPackRepository::pack,
+        List.of(partnership.value(), subject, about));
+  }
+
+  @Override
+  public boolean saveLayout(PartnershipId partnership, String pack, ByteString laid) {
+    return sql.update(
+            "update pack set laid = ? where partnership = ? and id = ? and laid is null",
+            laid.array(),
+            partnership.value(),
+            pack)
+        > 0;
+  }
+
+  @Override
+  public void requestCopy(PartnershipId partnership, PackCopyRow copy) {
+    sql.update(
+        "delete from pack_copy" + WHERE_COPY + " and state = ?",
+        partnership.value(),
+        copy.pack(),
+        copy.readers(),
+        State.FAILED.name());
+    sql.insertNew(
+        "insert into pack_copy (partnership, pack, readers, person, asked_at, state, done, parts)"
+            + " values (?, ?, ?, ?, ?, ?, 0, 0)",
+        partnership.value(),
+        copy.pack(),
+        copy.readers(),
+        copy.person().value(),
+        SqlTimestamps.forStorage(copy.asked()),
+        State.WAITS.name());
+  }
+
+  @Override
+  public List<PackCopyRow> copies(PartnershipId partnership, String pack) {
+    return sql.query(
+        "select * from pack_copy where partnership = ? and pack = ? order by asked_at desc",
+        SqlPackRepository::copy,
+        List.of(partnership.value(), pack));
+  }
+
+  @Override
+  public List<PackRow> waiting(PartnershipId partnership, int most) {
+    return sql.query(
+        "select k.* from pack k where k.partnership = ? and exists (select 1 from pack_copy c"
+            + " where c.partnership = k.partnership and c.pack = k.id and c.state = ?)"
+            + " order by k.made_at limit ?",
+        SqlPackRepository::pack,
+        List.of(partnership.value(), State.WAITS.name(), most));
+  }
+
+  @Override
+  public void saveProgress(
+      PartnershipId partnership, PackCopyRow copy, int done, int parts, int percent) {
+    sql.update(
+        "update pack_copy set done = ?, parts = ?, percent = ?"
+            + WHERE_COPY
+            + " and state = 'WAITS'",
+        done,
+        parts,
+        percent,
+        partnership.value(),
+        copy.pack(),
+        copy.readers());
+  }
+
+  @Override
+  public boolean end(PartnershipId partnership, PackCopyRow asked, PackCopyRow now) {
+    boolean wasPending =
+        sql.update(
+                "delete from pack_copy" + WHERE_COPY + " and asked_at = ? and state = ?",
+                partnership.value(),
+                asked.pack(),
+                asked.readers(),
+                SqlTimestamps.forComparison(asked.asked()),
+                State.WAITS.name())
+            > 0;
+    return wasPending
+        && sql.insertNew(
+            "insert into pack_copy (partnership, pack, readers, person, asked_at, state, done,"
+                + " parts, percent, failure, file) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            partnership.value(),
+            now.pack(),
+            now.readers(),
+            now.person().value(),
+            SqlTimestamps.forStorage(now.asked()),
+            now.state().name(),
+            now.done(),
+            now.parts(),
+            now.percent(),
+            now.failure().map(PackFailure::name).orElse(null),
+            now.file().orElse(null));
+  }
+
+  private static PackRow pack(ResultSet row) throws SQLException {
+    return new PackRow(
+        row.getString("id"),
+        row.getString("subject"),
+        row.getString("about"),
+        row.getInt("number"),
+        new PersonId(row.getString("person")),
+        row.getTimestamp("made_at").toInstant(),
+        Optional.ofNullable(row.getBytes("laid")).map(ByteString::of));
+  }
+
+  private static PackCopyRow copy(ResultSet row) throws SQLException {
+    return new PackCopyRow(
+        row.getString("pack"),
+        row.getString("readers"),
+        new PersonId(row.getString("person")),
+        row.getTimestamp("asked_at").toInstant(),
+        State.valueOf(row.getString("state")),
+        row.getInt("done"),
+        row.getInt("parts"),
+        row.getInt("percent"),
+        Optional.ofNullable(row.getString("failure")).map(PackFailure::valueOf),
+        Optional.ofNullable(row.getString("file")));
+  }
+}

@@ -1,0 +1,279 @@
+package org.candour.proof;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * Verifies a partnership's whole audit trail: its signed tree heads, published texts, journals with
+ * their personal values, and case list.
+ */
+public final class AuditTrailVerifier {
+  /** The maximum number of violations reported. More than this indicates a general problem. */
+  private static final int MAX_REPORTED = 50;
+
+  private final AuditTrailSnapshot holdings;
+  private final ExternalHeadStore outside;
+  private final List<IntegrityViolation> faults = new ArrayList<>();
+  private final Map<String, JournalIdentity> broken = new LinkedHashMap<>();
+  private final Set<String> read = new HashSet<>();
+  private final List<RestoreEntry> restored = new ArrayList<>();
+  private final List<String> explained = new ArrayList<>();
+  private long entries;
+  private long refusals;
+  private long values;
+  private long erased;
+  private long unsigned;
+
+  private AuditTrailVerifier(AuditTrailSnapshot holdings, ExternalHeadStore outside) {
+    this.holdings = holdings;
+    this.outside = outside;
+  }
+
+  /** Runs all checks. The report notes if there was no external copy to compare with. */
+  public static VerificationReport of(AuditTrailSnapshot holdings, ExternalHeadStore outside) {
+    return new AuditTrailVerifier(holdings, outside).run();
+  }
+
+  private VerificationReport run() {
+    TreeHeadVerifier heads = new TreeHeadVerifier(holdings, outside);
+    heads.run().forEach(this::addViolation);
+    checkTexts(heads);
+    checkJournals();
+    faults.replaceAll(this::explained);
+    checkMissingJournals(heads);
+    checkLostHeads(heads);
+    new ProjectionVerifier(holdings).run().forEach(this::addViolation);
+    return new VerificationReport(
+        "Partnership " + holdings.partnership(), found(heads), faults, notes(heads));
+  }
+
+  /**
+   * Checks whether a restore explains the external heads missing from the database; otherwise they
+   * were removed.
+   */
+  private void checkLostHeads(TreeHeadVerifier heads) {
+    for (ExternalHeadStore.LostHeads lost : heads.lost()) {
+      Optional<RestoreEntry> why =
+          restored.stream()
+              .filter(restoreEntry -> heads.isKeyKnownExternally() && restoreEntry.explains(lost))
+              .findFirst();
+      if (why.isPresent()) {
+        explained.add(why.get().describe(lost));
+      } else if (outside.justRestored()) {
+        explained.add(
+            "The database was restored from a backup, and the service was not started since. Start"
+                + " it and check again: then the record says which signed heads were lost.");
+        return;
+      } else {
+        faults.add(0, heads.externalMismatch(lost));
+        return;
+      }
+    }
+  }
+
+  private void addViolation(IntegrityViolation fault) {
+    if (faults.size() < MAX_REPORTED) {
+      faults.add(fault);
+    }
+  }
+
+  private List<String> found(TreeHeadVerifier heads) {
+    List<String> found = new ArrayList<>();
+    found.add(
+        VerificationText.count(entries, "entry")
+            + " in "
+            + VerificationText.count(read.size(), "journal")
+            + ", "
+            + VerificationText.count(values, "personal value")
+            + " and "
+            + VerificationText.count(erased, "tombstone")
+            + " read; "
+            + VerificationText.count(heads.count(), "signed head")
+            + ".");
+    if (refusals > 0) {
+      found.add(
+          VerificationText.count(refusals, "entry")
+              + (refusals == 1
+                  ? " is a refusal, in a chain of its own."
+                  : " are refusals, in a chain of their own."));
+    }
+    heads
+        .newest()
+        .ifPresent(
+            signedTreeHead ->
+                found.add(
+                    "The newest signed head that holds is number "
+                        + signedTreeHead.head().counter()
+                        + " of "
+                        + VerificationText.timestamp(signedTreeHead.head().made())
+                        + ", by key "
+                        + signedTreeHead.head().key()
+                        + "."));
+    return found;
+  }
+
+  private List<String> notes(TreeHeadVerifier heads) {
+    List<String> notes = new ArrayList<>(explained);
+    if (unsigned > 0) {
+      notes.add(
+          VerificationText.count(unsigned, "entry")
+              + (unsigned == 1 ? " is" : " are")
+              + " in no signed head yet.");
+    }
+    if (!outside.isAvailable()) {
+      notes.add(
+          "The heads were not compared with a copy outside the database, so whoever holds the"
+              + " signing key could have written all of them anew.");
+    } else if (heads.count() > outside.lastCounter()) {
+      notes.add(
+          "Outside the database there are heads up to "
+              + outside.lastCounter()
+              + "; newer ones were not compared.");
+    }
+    return notes;
+  }
+
+  private void checkTexts(TreeHeadVerifier heads) {
+    Map<String, AuditTrailSnapshot.Text> storedTexts = new HashMap<>();
+    for (AuditTrailSnapshot.Text text : holdings.texts()) {
+      storedTexts.put(text.leaf().key(), text);
+      if (!Sha256.of(text.content().raw()).equals(text.leaf().hash())) {
+        addViolation(
+            textViolation(text.leaf(), "is not the text that was published: its hash differs."));
+      }
+    }
+    for (MerkleLeaf leaf : heads.tree().leaves()) {
+      if (leaf.kind() != MerkleLeaf.Kind.JOURNAL) {
+        AuditTrailSnapshot.Text text = storedTexts.get(leaf.key());
+        if (text == null) {
+          addViolation(textViolation(leaf, "is missing, and was signed."));
+        } else if (!text.leaf().hash().equals(leaf.hash())) {
+          addViolation(textViolation(leaf, "is another text than was signed."));
+        }
+      }
+    }
+  }
+
+  private static IntegrityViolation textViolation(MerkleLeaf leaf, String says) {
+    return new IntegrityViolation(
+        IntegrityViolation.Kind.TEXT,
+        (leaf.kind() == MerkleLeaf.Kind.FRAMEWORK ? "Framework version " : "Calendar version ")
+            + leaf.id(),
+        0,
+        says);
+  }
+
+  /** Verifies the journals, prefetching the next parts on another thread. */
+  private void checkJournals() {
+    ExecutorService reader = Executors.newSingleThreadExecutor();
+    try {
+      Optional<JournalVerifier> open = Optional.empty();
+      Optional<JournalIdentity> of = Optional.empty();
+      Future<List<AuditTrailSnapshot.Part>> coming = reader.submit(holdings::next);
+      for (List<AuditTrailSnapshot.Part> parts = await(coming);
+          !parts.isEmpty();
+          parts = await(coming)) {
+        coming = reader.submit(holdings::next);
+        for (AuditTrailSnapshot.Part part : parts) {
+          if (!of.map(part.journal()::equals).orElse(false)) {
+            finishJournal(open, of);
+            of = Optional.of(part.journal());
+            open =
+                Optional.of(
+                    new JournalVerifier(holdings.partnership(), part.journal(), part.leaves()));
+          }
+          open.ifPresent(check -> entries(check, part));
+        }
+      }
+      finishJournal(open, of);
+    } finally {
+      reader.shutdownNow();
+    }
+  }
+
+  private static List<AuditTrailSnapshot.Part> await(Future<List<AuditTrailSnapshot.Part>> coming) {
+    try {
+      return coming.get();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while reading", e);
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the record could not be read: " + e.getCause(), e);
+    }
+  }
+
+  private static void entries(JournalVerifier check, AuditTrailSnapshot.Part part) {
+    int at = 0;
+    for (AuditEntryRow row : part.rows()) {
+      int from = at;
+      while (at < part.values().size() && part.values().get(at).place() <= row.place()) {
+        at++;
+      }
+      check.checkEntry(row, part.values().subList(from, at));
+    }
+  }
+
+  private void finishJournal(Optional<JournalVerifier> open, Optional<JournalIdentity> of) {
+    if (open.isEmpty() || of.isEmpty()) {
+      return;
+    }
+    JournalVerifier check = open.get();
+    JournalIdentity journal = of.get();
+    read.add(journal.id());
+    for (IntegrityViolation fault : check.finish()) {
+      addViolation(fault);
+      broken.put(fault.where(), journal);
+    }
+    entries += check.entries();
+    refusals += journal.kind().equals(JournalIdentity.REFUSALS) ? check.entries() : 0;
+    values += check.values();
+    erased += check.erased();
+    unsigned += check.unsigned();
+    if (journal.kind().equals(JournalIdentity.PARTNERSHIP)) {
+      restored.addAll(check.restored());
+    }
+  }
+
+  /** Reports signed journals that are missing entirely. */
+  private void checkMissingJournals(TreeHeadVerifier heads) {
+    for (MerkleLeaf leaf : heads.tree().leaves()) {
+      if (leaf.kind() == MerkleLeaf.Kind.JOURNAL && !read.contains(leaf.id())) {
+        addViolation(
+            new IntegrityViolation(
+                IntegrityViolation.Kind.CUT,
+                "The journal of " + leaf.id(),
+                0,
+                "it is gone; "
+                    + VerificationText.count(leaf.place(), "entry")
+                    + " of it "
+                    + (leaf.place() == 1 ? "was" : "were")
+                    + " signed."));
+      }
+    }
+  }
+
+  private IntegrityViolation explained(IntegrityViolation fault) {
+    boolean chain =
+        fault.kind() == IntegrityViolation.Kind.CHANGED
+            || fault.kind() == IntegrityViolation.Kind.UNLINKED
+            || fault.kind() == IntegrityViolation.Kind.REWRITTEN
+            || fault.kind() == IntegrityViolation.Kind.MISSING;
+    return Optional.ofNullable(broken.get(fault.where()))
+        .filter(journal -> chain)
+        .flatMap(
+            j ->
+                new MovedEntryDetector(holdings.partnership(), j, holdings.allEntries(j.id()))
+                    .explain(fault))
+        .orElse(fault);
+  }
+}

@@ -1,0 +1,289 @@
+package org.candour.proof;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies one journal in order: each entry against the previous one, personal values against their
+ * salted hashes, and the chain against the signed leaves. It stops at the first invalid entry,
+ * since all later ones depend on it.
+ */
+final class JournalVerifier {
+  private final String partnership;
+  private final JournalIdentity journal;
+  private final List<StampedLeaf> leaves;
+  private final MerkleFrontier tree = new MerkleFrontier();
+  private final Map<String, Long> tombstones = new LinkedHashMap<>();
+  private final Map<String, Long> presentValues = new HashMap<>();
+  private final Set<String> erasedOnRecord = new HashSet<>();
+  private final List<IntegrityViolation> faults = new ArrayList<>();
+  private final Map<Long, RestoreEntry> restored = new LinkedHashMap<>();
+  private ByteString previous = Sha256.START;
+  private long place;
+  private int nextLeaf;
+  private long signedUpTo;
+  private boolean broken;
+  private long erased;
+
+  /**
+   * Creates a verifier for one journal.
+   *
+   * @param leaves its signed leaves, by sequence number; empty if no head covers it yet
+   */
+  JournalVerifier(String partnership, JournalIdentity journal, List<StampedLeaf> leaves) {
+    this.partnership = partnership;
+    this.journal = journal;
+    this.leaves = leaves;
+  }
+
+  /** Verifies the next entry and its personal values. */
+  void checkEntry(AuditEntryRow row, List<AuditValueRow> values) {
+    if (broken) {
+      return;
+    }
+    place++;
+    if (row.place() != place) {
+      addViolation(
+          IntegrityViolation.Kind.MISSING,
+          "is missing; the next one there is is entry " + row.place() + ".");
+      return;
+    }
+    if (!row.previous().equals(previous)) {
+      addViolation(
+          IntegrityViolation.Kind.UNLINKED,
+          place == 1
+              ? "does not begin the journal as a first entry does."
+              : "does not follow entry "
+                  + (place - 1)
+                  + ": it was written after another entry than the one that stands there.");
+      return;
+    }
+    if (!row.hashMatches(partnership, place)) {
+      addViolation(IntegrityViolation.Kind.CHANGED, "its bytes are not those that were written.");
+      return;
+    }
+    row.content().ifPresent(content -> checkContent(row, content, values));
+    previous = row.hash();
+    tree.add(Merkle.leaf(row.hash()));
+    checkSignedLeaves();
+  }
+
+  private void checkContent(AuditEntryRow row, ByteString content, List<AuditValueRow> values) {
+    ParsedEntry parsedEntry;
+    try {
+      parsedEntry = ParsedEntry.withoutVerdict(content);
+      checkColumns(row, parsedEntry);
+    } catch (RuntimeException e) {
+      addViolation(IntegrityViolation.Kind.CHANGED, "its bytes cannot be read as an entry.");
+      return;
+    }
+    checkReference(parsedEntry);
+    values(parsedEntry.commitments(), values);
+    erasedOnRecord.addAll(parsedEntry.erased());
+    RestoreEntry.of(parsedEntry).ifPresent(restoreEntry -> restored.put(place, restoreEntry));
+  }
+
+  private void checkColumns(AuditEntryRow row, ParsedEntry parsedEntry) {
+    Map<String, String> expected = parsedEntry.columns();
+    row.columns()
+        .forEach(
+            (name, actual) -> {
+              if (!ParsedEntry.columnMatches(actual, expected.getOrDefault(name, ""))) {
+                addViolation(
+                    IntegrityViolation.Kind.COLUMN,
+                    "its column “"
+                        + name
+                        + "” says “"
+                        + actual
+                        + "”, its bytes say “"
+                        + expected.get(name)
+                        + "”.");
+              }
+            });
+  }
+
+  private void checkReference(ParsedEntry parsedEntry) {
+    Optional<String> given = parsedEntry.reference();
+    if (given.isPresent() && !given.equals(journal.reference())) {
+      addViolation(
+          IntegrityViolation.Kind.COUNT,
+          "it was opened as "
+              + given.get()
+              + ", and is listed "
+              + journal.reference().map(r -> "as " + r).orElse("nowhere")
+              + ".");
+    }
+  }
+
+  private void values(Map<String, String> commitments, List<AuditValueRow> values) {
+    Map<String, AuditValueRow> byId = new LinkedHashMap<>();
+    values.forEach(value -> byId.put(value.id(), value));
+    commitments.forEach((id, commitment) -> checkValue(id, commitment, byId.remove(id)));
+    if (!byId.isEmpty()) {
+      addViolation(
+          IntegrityViolation.Kind.VALUE_STRANGE,
+          VerificationText.count(byId.size(), "personal value")
+              + " beside it that it says nothing of.");
+    }
+  }
+
+  private void checkValue(String id, String commitment, @Nullable AuditValueRow value) {
+    if (value == null) {
+      addViolation(
+          IntegrityViolation.Kind.VALUE_MISSING,
+          "a personal value that it commits to is gone, and nothing says that it was erased.");
+    } else if (value.erased().isPresent()) {
+      tombstones.put(id, place);
+      erased++;
+    } else if (value.salt().isPresent() && value.content().isPresent()) {
+      presentValues.put(id, place);
+      String actual = Sha256.commitment(value.salt().get(), value.content().get()).hex();
+      if (!actual.equals(commitment)) {
+        addViolation(
+            IntegrityViolation.Kind.VALUE_CHANGED,
+            "a personal value beside it is not the one that it commits to.");
+      }
+    } else if (!value.withheld()) {
+      addViolation(
+          IntegrityViolation.Kind.VALUE_MISSING,
+          "a personal value that it commits to is empty, and nothing says that it was erased.");
+    }
+  }
+
+  /** Compares the chain with every signed leaf up to this sequence number. */
+  private void checkSignedLeaves() {
+    while (nextLeaf < leaves.size() && leaves.get(nextLeaf).leaf().place() <= place) {
+      StampedLeaf signed = leaves.get(nextLeaf++);
+      MerkleLeaf leaf = signed.leaf();
+      boolean same =
+          leaf.place() == place
+              && leaf.hash().equals(previous)
+              && leaf.entries().equals(tree.root());
+      if (!same) {
+        String from = signedUpTo + 1 == place ? "entry " + place : between(signedUpTo + 1, place);
+        faults.add(
+            new IntegrityViolation(
+                IntegrityViolation.Kind.REWRITTEN,
+                journal.entryName(signedUpTo + 1),
+                signedUpTo + 1,
+                "the chain holds, but "
+                    + signed.describeHead()
+                    + " holds another: "
+                    + from
+                    + " was written anew after it was signed."));
+        broken = true;
+        return;
+      }
+      signedUpTo = place;
+    }
+  }
+
+  private static String between(long first, long last) {
+    return "one of the entries " + first + " to " + last;
+  }
+
+  private void addViolation(IntegrityViolation.Kind kind, String says) {
+    faults.add(new IntegrityViolation(kind, journal.entryName(place), place, says));
+    broken = true;
+  }
+
+  /** Runs the final checks after the last entry and returns all violations. */
+  List<IntegrityViolation> finish() {
+    if (!broken) {
+      if (nextLeaf < leaves.size()) {
+        reportTruncation(leaves.get(leaves.size() - 1));
+      }
+      checkErasures();
+    }
+    return faults;
+  }
+
+  private void reportTruncation(StampedLeaf last) {
+    long gone = last.leaf().place() - place;
+    faults.add(
+        new IntegrityViolation(
+            IntegrityViolation.Kind.CUT,
+            journal.entryName(place + 1),
+            place + 1,
+            (place == 0 ? "the journal is empty" : "the journal ends at entry " + place)
+                + ", and "
+                + last.describeHead()
+                + " holds "
+                + last.leaf().place()
+                + ": the last "
+                + VerificationText.count(gone, "entry")
+                + (gone == 1 ? " was" : " were")
+                + " cut off."));
+  }
+
+  private void checkErasures() {
+    tombstones.forEach(
+        (id, at) -> {
+          if (!erasedOnRecord.contains(id)) {
+            faults.add(
+                new IntegrityViolation(
+                    IntegrityViolation.Kind.ERASED_UNRECORDED,
+                    journal.entryName(at),
+                    at,
+                    "a personal value beside it was erased, and no entry says by whom and why."));
+          }
+        });
+    erasedOnRecord.stream()
+        .filter(presentValues::containsKey)
+        .sorted()
+        .forEach(
+            id ->
+                faults.add(
+                    new IntegrityViolation(
+                        IntegrityViolation.Kind.NOT_ERASED,
+                        journal.entryName(presentValues.getOrDefault(id, 0L)),
+                        presentValues.getOrDefault(id, 0L),
+                        "a personal value that was erased stands beside it.")));
+  }
+
+  /** Returns the database restores recorded in the journal that the service signed at the time. */
+  List<RestoreEntry> restored() {
+    return restored.entrySet().stream()
+        .filter(
+            restore -> !broken && restore.getValue().isSignedAfterRestore(restore.getKey(), leaves))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  /** Returns the number of entries read, up to the first invalid one. */
+  long entries() {
+    return place;
+  }
+
+  /** Returns the number of valid entries not yet covered by a signed tree head. */
+  long unsigned() {
+    return broken ? 0 : place - signedUpTo;
+  }
+
+  /** Returns the number of erased personal values. */
+  long erased() {
+    return erased;
+  }
+
+  /** Returns the number of personal values that match their salted hashes. */
+  long values() {
+    return presentValues.size();
+  }
+
+  /** Returns the last hash of the chain. */
+  ByteString last() {
+    return previous;
+  }
+
+  /** Returns the Merkle root of its entries. */
+  ByteString root() {
+    return tree.root();
+  }
+}

@@ -1,0 +1,88 @@
+package org.candour.proof;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Works out where an invalid entry came from. A moved or swapped entry still matches its hash at
+ * its original sequence number.
+ */
+record MovedEntryDetector(String partnership, JournalIdentity journal, List<AuditEntryRow> all) {
+
+  /** Returns a more specific violation if the entry came from another position. */
+  Optional<IntegrityViolation> explain(IntegrityViolation fault) {
+    if (fault.kind() == IntegrityViolation.Kind.REWRITTEN) {
+      return firstBrokenLink().flatMap(this::explain);
+    }
+    return row(fault.place())
+        .flatMap(row -> findOriginalPosition(row, fault).or(() -> findContentOwner(row, fault)));
+  }
+
+  /** Finds the first broken link, which is more informative than a mismatch with a signed head. */
+  private Optional<IntegrityViolation> firstBrokenLink() {
+    ByteString previous = Sha256.START;
+    for (AuditEntryRow row : all) {
+      if (!row.previous().equals(previous)) {
+        return Optional.of(
+            new IntegrityViolation(
+                IntegrityViolation.Kind.UNLINKED, journal.entryName(row.place()), row.place(), ""));
+      }
+      previous = row.hash();
+    }
+    return Optional.empty();
+  }
+
+  private Optional<AuditEntryRow> row(long place) {
+    return all.stream().filter(row -> row.place() == place).findFirst();
+  }
+
+  private Optional<IntegrityViolation> findOriginalPosition(
+      AuditEntryRow row, IntegrityViolation fault) {
+    if (row.hashMatches(partnership, row.place())) {
+      return Optional.empty();
+    }
+    for (long from = 1; from <= all.size() + 1L; from++) {
+      if (row.hashMatches(partnership, from)) {
+        boolean swapped =
+            row(from).map(other -> other.hashMatches(partnership, row.place())).orElse(false);
+        return Optional.of(
+            asMoved(
+                fault,
+                swapped
+                    ? "it and entry " + from + " were swapped."
+                    : "what stands here was written as entry "
+                        + from
+                        + (from < row.place()
+                            ? ": an entry was put in before it."
+                            : ": an entry before it was taken out.")));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Detects an entry whose bytes belong to another entry. */
+  private Optional<IntegrityViolation> findContentOwner(
+      AuditEntryRow row, IntegrityViolation fault) {
+    return all.stream()
+        .filter(other -> other.place() != row.place())
+        .filter(other -> withContentOf(other, row).hashMatches(partnership, other.place()))
+        .findFirst()
+        .map(other -> asMoved(fault, "its bytes are those of entry " + other.place() + "."));
+  }
+
+  private static AuditEntryRow withContentOf(AuditEntryRow row, AuditEntryRow bytes) {
+    return new AuditEntryRow(
+        row.subject(),
+        row.place(),
+        row.format(),
+        row.previous(),
+        row.hash(),
+        bytes.content(),
+        row.columns());
+  }
+
+  private static IntegrityViolation asMoved(IntegrityViolation fault, String says) {
+    return new IntegrityViolation(
+        IntegrityViolation.Kind.MOVED, fault.where(), fault.place(), says);
+  }
+}

@@ -1,0 +1,107 @@
+package org.candour.proof;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Verifies that a partnership's case list and appointments agree with its audit trail. */
+final class ProjectionVerifier {
+  private static final Pattern NUMBERED = Pattern.compile(".*-(\\d{4})-(\\d{4,9})");
+
+  private final AuditTrailSnapshot holdings;
+  private final List<IntegrityViolation> faults = new ArrayList<>();
+
+  ProjectionVerifier(AuditTrailSnapshot holdings) {
+    this.holdings = holdings;
+  }
+
+  List<IntegrityViolation> run() {
+    checkReferenceNumbers();
+    checkAppointments();
+    return faults;
+  }
+
+  /**
+   * Checks the appointments projection, which determines permissions, against the tamper-evident
+   * journal.
+   */
+  private void checkAppointments() {
+    AuditTrailSnapshot.Appointed all = holdings.appointed();
+    all.journal().ifPresent(journal -> checkAppointments(new TreeMap<>(all.listed()), journal));
+  }
+
+  private void checkAppointments(Map<String, String> listed, Map<String, String> journal) {
+    listed.forEach(
+        (id, words) -> {
+          String inJournal = journal.get(id);
+          if (inJournal == null) {
+            checkAppointments(words + " is listed, and no entry says so.");
+          } else if (!inJournal.equals(words)) {
+            checkAppointments(words + " is listed, and the journal says: " + inJournal + ".");
+          }
+        });
+    new TreeMap<>(journal)
+        .forEach(
+            (id, words) -> {
+              if (!listed.containsKey(id)) {
+                checkAppointments(words + " is said by the journal, and is not listed.");
+              }
+            });
+  }
+
+  private void checkAppointments(String says) {
+    faults.add(
+        new IntegrityViolation(
+            IntegrityViolation.Kind.APPOINTED, "The list of appointments", 0, says));
+  }
+
+  /** Checks that the issued reference numbers match the existing cases. */
+  private void checkReferenceNumbers() {
+    Map<Integer, Set<Long>> given = new HashMap<>();
+    for (String reference : holdings.references()) {
+      Matcher matcher = NUMBERED.matcher(reference);
+      if (matcher.matches()) {
+        given
+            .computeIfAbsent(Integer.valueOf(matcher.group(1)), y -> new HashSet<>())
+            .add(Long.valueOf(matcher.group(2)));
+      }
+    }
+    holdings
+        .lastNumbers()
+        .forEach(
+            (year, last) -> {
+              Set<Long> used = given.getOrDefault(year, Set.of());
+              for (long number = 1; number <= last; number++) {
+                if (!used.contains(number)) {
+                  faults.add(
+                      new IntegrityViolation(
+                          IntegrityViolation.Kind.COUNT,
+                          "The cases of " + year,
+                          0,
+                          "number " + number + " was given to a case that is not there."));
+                  break;
+                }
+              }
+              used.stream()
+                  .filter(number -> number > last)
+                  .sorted()
+                  .findFirst()
+                  .ifPresent(
+                      number ->
+                          faults.add(
+                              new IntegrityViolation(
+                                  IntegrityViolation.Kind.COUNT,
+                                  "The cases of " + year,
+                                  0,
+                                  "number "
+                                      + number
+                                      + " stands in a reference, and was never given.")));
+            });
+  }
+}

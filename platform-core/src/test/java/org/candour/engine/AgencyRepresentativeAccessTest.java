@@ -1,0 +1,286 @@
+package org.candour.engine;
+
+import static org.candour.engine.TestDates.day;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.body.Eligibility;
+import org.candour.body.Post;
+import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.Appointments;
+import org.candour.body.appointment.HoldsPost;
+import org.candour.body.appointment.WorksFor;
+import org.candour.engine.access.AccessDecision;
+import org.candour.engine.progress.CaseFile;
+import org.candour.framework.Framework;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.JournalEvent.AgenciesNamed;
+import org.candour.journal.JournalEvent.CaseOpened;
+import org.candour.journal.JournalEvent.ConflictDeclared;
+import org.candour.journal.JournalEvent.TakesPart;
+import org.candour.journal.JournalEvent.TakesPartNoLonger;
+import org.candour.tenancy.PersonId;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Within an agency, only its representatives for a case have access")
+class AgencyRepresentativeAccessTest {
+  /** A second person who works for the health board and has no other role. */
+  private static final PersonId AIDE = new PersonId("alma-reed");
+
+  /** The police made the referral; the council, the police and health are asked for returns. */
+  private static final CaseScenario ASKED =
+      with(CaseScenario.referred().asked(), works(AIDE, "icb"));
+
+  private static final CaseScenario SET =
+      ASKED.by(PeopleFixtures.MANAGER).does(contact(PeopleFixtures.CLERK, "icb"));
+
+  private static Appointment works(PersonId person, String agency) {
+    return new Appointment(
+        person, agency, new WorksFor(agency), day("Mon 1 Jan 2024"), Optional.empty());
+  }
+
+  private static CaseScenario with(CaseScenario story, Appointment... more) {
+    List<Appointment> all = new ArrayList<>(story.caseFile().appointments().all());
+    all.addAll(List.of(more));
+    return holding(story, all);
+  }
+
+  private static CaseScenario without(CaseScenario story, PersonId person) {
+    return holding(
+        story,
+        story.caseFile().appointments().all().stream()
+            .filter(a -> !a.person().equals(person))
+            .toList());
+  }
+
+  private static CaseScenario holding(CaseScenario story, List<Appointment> all) {
+    CaseFile caseFile = story.caseFile();
+    return new CaseScenario(
+        new CaseFile(
+            caseFile.subject(),
+            caseFile.journal(),
+            caseFile.frameworks(),
+            caseFile.calendar(),
+            new Appointments(all)),
+        story.now(),
+        story.why());
+  }
+
+  private static TakesPart contact(PersonId person, String agency) {
+    return new TakesPart(agency, person, true);
+  }
+
+  private static TakesPart answers(PersonId person, String agency) {
+    return new TakesPart(agency, person, false);
+  }
+
+  private static List<String> accessReasons(CaseScenario story, PersonId person) {
+    return Engine.checkAccess(story.caseFile(), story.assessment(), person).grounds().stream()
+        .map(AccessDecision.AccessReason::says)
+        .toList();
+  }
+
+  private static boolean hasAccess(CaseScenario story, PersonId person) {
+    return !accessReasons(story, person).isEmpty();
+  }
+
+  @Test
+  void the_referrer_has_access_but_their_colleagues_do_not() {
+    CaseScenario referred = with(CaseScenario.referred(), works(AIDE, "police"));
+    assertEquals(
+        List.of("Referred the case for Northshire Police"),
+        accessReasons(referred, PeopleFixtures.OFFICER));
+    assertFalse(hasAccess(referred, AIDE));
+    assertFalse(hasAccess(referred, PeopleFixtures.COMMISSIONER));
+  }
+
+  @Test
+  void a_referral_made_by_the_business_unit_gives_the_agency_no_access() {
+    CaseScenario blank = CaseScenario.blank("Mon 2 Mar 2026 9:00");
+    CaseScenario referred =
+        blank
+            .by(PeopleFixtures.MANAGER)
+            .does(
+                new CaseOpened("NS-1"),
+                CaseScenario.fact("child", CaseScenario.yes()),
+                CaseScenario.opened("rapid", "police"));
+    assertFalse(hasAccess(referred, PeopleFixtures.OFFICER));
+  }
+
+  @Test
+  void until_a_contact_is_set_its_members_of_the_body_that_decides_stand_in() {
+    assertTrue(
+        accessReasons(ASKED, PeopleFixtures.NURSE)
+            .contains("Northshire ICB is involved in the case"));
+    assertFalse(hasAccess(ASKED, PeopleFixtures.CLERK));
+    assertFalse(
+        hasAccess(ASKED, PeopleFixtures.CHIEF), "who has a post of the council, and no seat there");
+  }
+
+  @Test
+  void or_all_of_its_people_where_it_has_no_member_there() {
+    CaseScenario nobody = without(ASKED, PeopleFixtures.NURSE);
+    assertTrue(hasAccess(nobody, PeopleFixtures.CLERK));
+    assertTrue(hasAccess(nobody, AIDE));
+    CaseScenario set = nobody.by(PeopleFixtures.MANAGER).does(contact(PeopleFixtures.CLERK, "icb"));
+    assertEquals(List.of("Contact of Northshire ICB"), accessReasons(set, PeopleFixtures.CLERK));
+    assertFalse(hasAccess(set, AIDE));
+  }
+
+  @Test
+  void or_the_holder_of_the_contact_post_in_the_policy() {
+    CaseScenario kept =
+        CaseScenario.referred(CaseScenario.blank(WITH_CONTACTS, "Mon 2 Mar 2026 9:00"), false)
+            .asked();
+    CaseScenario staffed = with(kept, works(AIDE, "icb"), holds(AIDE, "icb", "contact"));
+    assertTrue(hasAccess(staffed, AIDE));
+    assertFalse(hasAccess(staffed, PeopleFixtures.CLERK));
+    assertEquals(
+        List.of("Review Panel has “What happens next”"),
+        accessReasons(staffed, PeopleFixtures.NURSE),
+        "a member of the panel, who does not stand in for the agency");
+    assertEquals(
+        1, staffed.by(PeopleFixtures.NURSE).isRefused(answers(PeopleFixtures.CLERK, "icb")).size());
+    assertTrue(
+        hasAccess(
+            staffed.by(AIDE).does(answers(PeopleFixtures.CLERK, "icb")), PeopleFixtures.CLERK),
+        "whoever stands in names others");
+  }
+
+  private static Appointment holds(PersonId person, String agency, String post) {
+    return new Appointment(
+        person, agency, new HoldsPost(post), day("Mon 1 Jan 2024"), Optional.empty());
+  }
+
+  @Test
+  void the_contact_adds_and_removes_the_other_representatives() {
+    assertFalse(hasAccess(SET, AIDE));
+    CaseScenario named = SET.by(PeopleFixtures.CLERK).does(answers(AIDE, "icb"));
+    assertEquals(List.of("Answers for Northshire ICB"), accessReasons(named, AIDE));
+    assertFalse(
+        hasAccess(named.by(PeopleFixtures.CLERK).does(new TakesPartNoLonger("icb", AIDE)), AIDE));
+    assertEquals(
+        List.of(
+            "Who answers for Northshire ICB in this case is said by its contact there, or by the"
+                + " business unit."),
+        CaseScenario.messages(named.by(AIDE).isRefused(new TakesPartNoLonger("icb", AIDE))));
+  }
+
+  @Test
+  void the_business_unit_can_replace_the_contact() {
+    assertEquals(
+        List.of("The contact of an agency is set by the business unit."),
+        CaseScenario.messages(SET.by(PeopleFixtures.CLERK).isRefused(contact(AIDE, "icb"))));
+    assertEquals(
+        List.of("The contact of an agency is set by the business unit."),
+        CaseScenario.messages(
+            SET.by(PeopleFixtures.CLERK)
+                .isRefused(new TakesPartNoLonger("icb", PeopleFixtures.CLERK))));
+    CaseScenario next = SET.by(PeopleFixtures.MANAGER).does(contact(AIDE, "icb"));
+    assertEquals(List.of("Contact of Northshire ICB"), accessReasons(next, AIDE));
+    assertEquals(List.of("Answers for Northshire ICB"), accessReasons(next, PeopleFixtures.CLERK));
+  }
+
+  @Test
+  void a_person_from_another_agency_cannot_name_or_be_named() {
+    assertEquals(
+        List.of("That person holds nothing for Northshire ICB."),
+        CaseScenario.messages(
+            SET.by(PeopleFixtures.CLERK).isRefused(answers(PeopleFixtures.OFFICER, "icb"))));
+    assertEquals(
+        1,
+        SET.by(PeopleFixtures.CLERK).isRefused(answers(PeopleFixtures.OFFICER, "police")).size());
+    assertEquals(1, SET.by(PeopleFixtures.OFFICER).isRefused(answers(AIDE, "icb")).size());
+    assertEquals(
+        List.of("That person holds nothing for Northshire Council."),
+        CaseScenario.messages(
+            SET.by(PeopleFixtures.MANAGER)
+                .isRefused(contact(PeopleFixtures.SCRUTINEER, "council"))));
+  }
+
+  @Test
+  void an_unknown_or_uninvolved_agency_cannot_have_a_representative() {
+    assertEquals(1, SET.by(PeopleFixtures.MANAGER).isRefused(contact(AIDE, "fire")).size());
+    assertEquals(
+        List.of("Northshire Schools has nothing to do with this case."),
+        CaseScenario.messages(
+            SET.by(PeopleFixtures.MANAGER).isRefused(contact(PeopleFixtures.HEAD, "schools"))));
+    CaseScenario named =
+        SET.by(PeopleFixtures.MANAGER).does(new AgenciesNamed("r1", Set.of("schools")));
+    assertTrue(
+        hasAccess(
+            named.by(PeopleFixtures.MANAGER).does(contact(PeopleFixtures.HEAD, "schools")),
+            PeopleFixtures.HEAD));
+  }
+
+  @Test
+  void a_conflicted_or_already_named_person_cannot_be_named() {
+    CaseScenario excluded =
+        SET.by(PeopleFixtures.MANAGER).does(new ConflictDeclared(AIDE, Map.of()));
+    assertEquals(
+        List.of("That person has a conflict of interest in this case."),
+        CaseScenario.messages(excluded.by(PeopleFixtures.CLERK).isRefused(answers(AIDE, "icb"))));
+    assertEquals(
+        1, SET.by(PeopleFixtures.MANAGER).isRefused(contact(PeopleFixtures.CLERK, "icb")).size());
+    assertEquals(
+        1, SET.by(PeopleFixtures.MANAGER).isRefused(new TakesPartNoLonger("icb", AIDE)).size());
+  }
+
+  @Test
+  void a_person_who_leaves_the_agency_loses_access_whatever_their_other_roles() {
+    CaseScenario left =
+        with(without(SET, PeopleFixtures.CLERK), works(PeopleFixtures.CLERK, "schools"));
+    assertFalse(hasAccess(left, PeopleFixtures.CLERK));
+  }
+
+  /** The first version, with a contact required for every agency. */
+  private static final Framework WITH_CONTACTS = withContacts(Northshire.FRAMEWORKS);
+
+  private static Framework withContacts(FrameworkHistory frameworks) {
+    Framework f = frameworks.versions().get(0);
+    Map<String, Post> posts = new LinkedHashMap<>(f.posts());
+    posts.put(
+        "contact",
+        new Post(
+            "contact",
+            "Single Point of Contact",
+            Optional.empty(),
+            Set.of(),
+            true,
+            Eligibility.unrestricted(),
+            Optional.empty()));
+    return new Framework(
+        f.partnership(),
+        f.name(),
+        f.version(),
+        f.inForceFrom(),
+        f.changes(),
+        f.counting(),
+        f.assumedCounting(),
+        f.bankHolidays(),
+        f.words(),
+        f.agencies(),
+        posts,
+        f.bodies(),
+        f.facts(),
+        f.reviews(),
+        f.ladders(),
+        f.rules(),
+        f.appointmentAsks(),
+        f.duties(),
+        f.occasions(),
+        f.papers(),
+        f.tags(),
+        f.beside(),
+        f.ofCase(),
+        f.access());
+  }
+}

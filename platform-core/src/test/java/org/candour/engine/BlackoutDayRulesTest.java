@@ -1,0 +1,123 @@
+package org.candour.engine;
+
+import static org.candour.engine.CaseScenario.done;
+import static org.candour.engine.CaseScenario.fact;
+import static org.candour.engine.TestDates.on;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.MonthDay;
+import java.util.List;
+import java.util.Optional;
+import org.candour.criteria.Value;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.DeadlineAnchor;
+import org.candour.pathway.StepGuard;
+import org.candour.pathway.TimeLimitShape;
+import org.candour.time.BlackoutDays;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Blackout days")
+class BlackoutDayRulesTest {
+  private final CaseScenario story =
+      CaseScenario.referred(
+          CaseScenario.blank(
+              TimeLimitFixtures.framework(
+                  PathwayFixtures.duty(
+                          "visit",
+                          "Family seen",
+                          "NS-D-01",
+                          PathwayFixtures.DIRECTOR,
+                          StepGuard.none())
+                      .by(
+                          TimeLimitFixtures.limit(
+                              "NS-D-02",
+                              new TimeLimitShape.NotNear(
+                                  PathwayFixtures.elapsed(2),
+                                  new DeadlineAnchor.FactDate("aware", "awareness"))),
+                          TimeLimitFixtures.limit(
+                              "NS-D-03",
+                              new TimeLimitShape.NotBetween(
+                                  new BlackoutDays.EachYear(
+                                      MonthDay.of(12, 20), MonthDay.of(1, 2)))))
+                      .step()),
+              "Mon 2 Mar 2026 9:00"),
+          false);
+
+  private static JournalEvent planned(String day) {
+    return new JournalEvent.DayPlanned("r1", "visit", on(day));
+  }
+
+  @Test
+  void around_an_event_include_both_end_dates() {
+    assertEquals(
+        List.of(
+            "“Family seen” may not be on 2 March 2026: not from 25 February 2026 to 3 March 2026,"
+                + " within 2 working days of 27 February 2026."),
+        CaseScenario.messages(story.by(PeopleFixtures.DIRECTOR).isRefused(done("visit"))));
+    assertEquals(1, story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Tue 3 Mar 2026")).size());
+    assertTrue(
+        story.by(PeopleFixtures.DIRECTOR).does(planned("Wed 4 Mar 2026")).last().effective());
+  }
+
+  @Test
+  void recur_annually_and_may_span_the_new_year() {
+    assertEquals(1, story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Sun 20 Dec 2026")).size());
+    assertEquals(
+        Optional.of("Choose 3 January 2027 or later."),
+        story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Sat 2 Jan 2027")).get(0).remedy());
+    assertTrue(
+        story.by(PeopleFixtures.DIRECTOR).does(planned("Sun 3 Jan 2027")).last().effective());
+  }
+
+  @Test
+  void are_flagged_when_a_correction_moves_a_step_onto_one() {
+    CaseScenario done =
+        story.on("Wed 4 Mar 2026 9:00").by(PeopleFixtures.DIRECTOR).does(done("visit"));
+    CaseScenario corrected =
+        done.on("Thu 5 Mar 2026 9:00")
+            .by(PeopleFixtures.DIRECTOR)
+            .does(
+                CaseScenario.corrects(
+                    done.last().place(), "happened", new Value.Moment(on("Tue 3 Mar 2026"))));
+    assertTrue(corrected.last().verdict().effective());
+    assertEquals(
+        List.of(
+            "Corrected to a day on which the rule does not allow it. “Family seen” may not be on 3"
+                + " March 2026: not from 25 February 2026 to 3 March 2026, within 2 working days of"
+                + " 27 February 2026."),
+        corrected.last().verdict().marks().stream().map(EntryFlag::says).toList());
+    CaseScenario allowed =
+        done.on("Fri 6 Mar 2026 9:00")
+            .by(PeopleFixtures.DIRECTOR)
+            .does(
+                CaseScenario.corrects(
+                    done.last().place(), "happened", new Value.Moment(on("Thu 5 Mar 2026"))));
+    assertEquals(List.of(), allowed.last().verdict().marks());
+  }
+
+  @Test
+  void are_not_flagged_when_the_date_a_plan_was_made_is_corrected() {
+    CaseScenario planned = story.by(PeopleFixtures.DIRECTOR).does(planned("Fri 6 Mar 2026"));
+    CaseScenario corrected =
+        planned
+            .on("Mon 2 Mar 2026 12:00")
+            .by(PeopleFixtures.DIRECTOR)
+            .does(
+                CaseScenario.corrects(
+                    planned.last().place(), "happened", new Value.Moment(on("Mon 2 Mar 2026"))));
+    assertEquals(List.of(), corrected.last().verdict().marks());
+  }
+
+  @Test
+  void move_when_the_event_turns_out_to_have_been_on_another_day() {
+    CaseScenario known =
+        story
+            .by(PeopleFixtures.OFFICER)
+            .does(fact("aware", new Value.Moment(on("Fri 6 Feb 2026"))));
+
+    assertTrue(known.by(PeopleFixtures.DIRECTOR).does(done("visit")).last().effective());
+  }
+}

@@ -1,0 +1,378 @@
+package org.candour.engine;
+
+import static org.candour.engine.CaseScenario.answers;
+import static org.candour.engine.CaseScenario.disagree;
+import static org.candour.engine.CaseScenario.done;
+import static org.candour.engine.CaseScenario.fact;
+import static org.candour.engine.CaseScenario.notified;
+import static org.candour.engine.CaseScenario.returns;
+import static org.candour.engine.CaseScenario.yes;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.on;
+import static org.candour.engine.progress.StepStatus.State.MET;
+import static org.candour.engine.progress.StepStatus.State.NOT_ASKED;
+import static org.candour.engine.progress.StepStatus.State.OPEN;
+import static org.candour.engine.progress.StepStatus.State.RETURNED;
+import static org.candour.engine.progress.StepStatus.State.WAITS;
+import static org.candour.engine.progress.StepStatus.State.WITH_LADDER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.criteria.Answer;
+import org.candour.criteria.Finding;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.Offer;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.journal.JournalEvent;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The status of a case")
+class CaseAssessmentTest {
+
+  @Test
+  void before_anything_was_recorded_there_is_nothing_to_say() {
+    Assessment stands = CaseScenario.blank("Mon 2 Mar 2026 9:00").assessment();
+
+    assertEquals(Optional.empty(), stands.reference());
+    assertEquals(List.of(), stands.reviews());
+    assertEquals(List.of(), stands.open());
+  }
+
+  @Test
+  void a_referral_opens_a_review_under_the_version_in_force_that_day() {
+    ReviewStatus march = CaseScenario.referred().assessment().review("r1").orElseThrow();
+    ReviewStatus june =
+        CaseScenario.referred(CaseScenario.blank("Tue 2 Jun 2026 9:00"), false)
+            .assessment()
+            .review("r1")
+            .orElseThrow();
+
+    assertEquals(1, march.version());
+    assertEquals(2, june.version());
+    assertEquals(at("Mon 2 Mar 2026 9:00"), march.opened());
+    assertEquals("police", march.agency());
+  }
+
+  @Test
+  void each_test_is_evaluated_per_sub_condition_and_decides_nothing() {
+    ReviewStatus review = CaseScenario.referred().assessment().review("r1").orElseThrow();
+
+    assertEquals(Answer.YES, review.tests().get(0).finding().answer());
+    assertEquals(
+        List.of("abuse is known or suspected"),
+        review.tests().get(0).finding().because(Answer.YES));
+    assertEquals(
+        List.of(Answer.NO, Answer.YES),
+        review.tests().get(0).finding().parts().stream().map(Finding::answer).toList());
+  }
+
+  @Nested
+  class A_step {
+    @Test
+    void waits_until_the_step_before_it_was_done() {
+      StepStatus returns = CaseScenario.referred().step("returns");
+
+      assertEquals(WAITS, returns.state());
+      assertEquals(
+          List.of("“Ask the agencies” comes first, and it has not been recorded."),
+          CaseScenario.messages(returns.waitsFor()));
+    }
+
+    @Test
+    void is_open_when_it_has_no_outstanding_prerequisite() {
+      assertEquals(OPEN, CaseScenario.referred().step("notice").state());
+      assertEquals(OPEN, CaseScenario.referred().asked().step("returns").state());
+    }
+
+    @Test
+    void is_met_once_it_was_done_and_says_when_and_by_which_entry() {
+      CaseScenario story =
+          CaseScenario.referred().by(PeopleFixtures.DIRECTOR).does(notified(yes()));
+
+      StepStatus notice = story.step("notice");
+      assertEquals(MET, notice.state());
+      assertEquals(Optional.of(at("Mon 2 Mar 2026 9:00")), notice.met());
+      assertEquals(Optional.of(4L), notice.place());
+      assertEquals(Optional.of("Done"), notice.outcomeLabel());
+    }
+
+    @Test
+    void is_not_required_in_a_case_it_does_not_apply_to() {
+      assertEquals(NOT_ASKED, CaseScenario.referred().step("family").state());
+      assertEquals(OPEN, CaseScenario.referredAfterADeath().step("family").state());
+    }
+
+    @Test
+    void waits_while_it_is_not_known_whether_it_is_asked_for() {
+      CaseScenario story =
+          CaseScenario.referred()
+              .by(PeopleFixtures.MANAGER)
+              .does(fact("died", new Value.NotKnown()));
+
+      assertEquals(WAITS, story.step("family").state());
+      assertEquals(
+          List.of(
+              "We cannot tell yet whether “Tell the family” is asked for. First say whether this is"
+                  + " so: the child died."),
+          CaseScenario.messages(story.step("family").waitsFor()));
+    }
+
+    @Test
+    void no_longer_applies_when_the_preceding_decision_went_another_way() {
+      assertEquals(
+          NOT_ASKED, CaseScenario.referred().decided("nothing").step("commission").state());
+      assertEquals(WAITS, CaseScenario.referred().decided("review").step("commission").state());
+    }
+
+    @Test
+    void no_longer_applies_when_its_prerequisite_no_longer_applies() {
+      CaseScenario story = CaseScenario.referred().decided("nothing");
+
+      assertEquals(NOT_ASKED, story.step("commission").state());
+      assertEquals(NOT_ASKED, story.step("publish").state());
+    }
+  }
+
+  @Nested
+  class A_decision {
+    @Test
+    void that_was_made_shows_its_outcome() {
+      StepStatus decided = CaseScenario.referred().decided("review").step("what-next");
+
+      assertEquals(MET, decided.state());
+      assertEquals(Optional.of("review"), decided.outcome());
+      assertEquals(Optional.of("“review”"), decided.outcomeLabel());
+    }
+
+    @Test
+    void that_was_challenged_is_returned_and_so_is_the_challenge() {
+      CaseScenario story =
+          CaseScenario.referred()
+              .decided("review")
+              .on("Thu 12 Mar 2026 9:00")
+              .by(PeopleFixtures.SCRUTINEER)
+              .does(answers("scrutiny", "challenge"));
+
+      assertEquals(RETURNED, story.step("what-next").state());
+      assertEquals(RETURNED, story.step("scrutiny").state());
+      assertEquals(Optional.of("Challenges"), story.step("scrutiny").outcomeLabel());
+    }
+
+    @Test
+    void without_agreement_is_escalated() {
+      CaseScenario story =
+          CaseScenario.referred().returned().by(PeopleFixtures.DIRECTOR).does(disagree());
+
+      assertEquals(WITH_LADDER, story.step("what-next").state());
+    }
+  }
+
+  @Nested
+  class A_duty_of_each_agency {
+    @Test
+    void is_owed_jointly_until_an_agency_is_named() {
+      CaseScenario story = CaseScenario.referred();
+      assertEquals("each agency involved", story.due("returns", "NS-H-03").owesName());
+    }
+
+    @Test
+    void is_owed_by_each_agency_that_has_not_answered() {
+      CaseScenario story =
+          CaseScenario.referred().asked().by(PeopleFixtures.OFFICER).does(returns("police"));
+
+      assertEquals(OPEN, story.step("returns").state());
+      assertEquals(
+          List.of("Northshire Council", "Northshire ICB"),
+          story.step("returns").due().stream().map(StepDeadline::owesName).toList());
+      assertEquals(Map.of("police", "return"), story.step("returns").byAgency());
+    }
+
+    @Test
+    void is_met_when_the_last_of_them_has_answered() {
+      StepStatus returns = CaseScenario.referred().returned().step("returns");
+
+      assertEquals(MET, returns.state());
+      assertEquals(Optional.of("All have answered"), returns.outcomeLabel());
+      assertEquals(Optional.of(at("Thu 5 Mar 2026 9:00")), returns.met());
+    }
+
+    @Test
+    void is_met_on_the_day_of_the_last_answer_in_whatever_order_they_were_typed_up() {
+      CaseScenario story =
+          CaseScenario.referred()
+              .asked()
+              .on("Mon 9 Mar 2026 9:00")
+              .by(PeopleFixtures.MANAGER)
+              .reports(on("Fri 6 Mar 2026"), returns("council"))
+              .by(PeopleFixtures.MANAGER)
+              .reports(on("Thu 5 Mar 2026"), returns("police"))
+              .by(PeopleFixtures.MANAGER)
+              .reports(on("Wed 4 Mar 2026"), returns("icb"));
+
+      assertEquals(Optional.of(on("Fri 6 Mar 2026")), story.step("returns").met());
+    }
+
+    @Test
+    void opens_again_when_another_agency_is_named() {
+      CaseScenario story =
+          CaseScenario.referred()
+              .returned()
+              .by(PeopleFixtures.MANAGER)
+              .does(new JournalEvent.AgenciesNamed("r1", Set.of("schools")));
+
+      assertEquals(OPEN, story.step("returns").state());
+      assertEquals("Northshire Schools", story.due("returns", "NS-H-03").owesName());
+    }
+  }
+
+  @Nested
+  class Bitemporally {
+    private final CaseScenario story =
+        CaseScenario.referred()
+            .on("Wed 4 Mar 2026 9:00")
+            .by(PeopleFixtures.DIRECTOR)
+            .does(notified(yes()));
+
+    @Test
+    void as_known_earlier_it_does_not_see_what_was_recorded_since() {
+      assertEquals(MET, CaseScenario.step(story.assessment(), "notice").state());
+      assertEquals(
+          OPEN, CaseScenario.step(story.asKnownAt("Tue 3 Mar 2026 9:00"), "notice").state());
+    }
+
+    @Test
+    void as_known_before_the_referral_it_sees_nothing() {
+      assertTrue(story.asKnownAt("Sun 1 Mar 2026 9:00").reviews().isEmpty());
+    }
+
+    @Test
+    void about_a_later_day_it_says_what_will_be_overdue_by_then() {
+      assertEquals(StepDeadline.State.OPEN, story.due("returns", "NS-H-03").state());
+      assertEquals(
+          StepDeadline.State.OVERDUE,
+          CaseScenario.due(story.about("Mon 16 Mar 2026 9:00"), "returns", "NS-H-03").state());
+    }
+  }
+
+  @Nested
+  class What_may_be_done_next {
+    @Test
+    void is_offered_with_every_reason_against_it() {
+      Offer decide =
+          CaseScenario.referredAfterADeath().offer(Offer.Act.DECIDE, "what-next").orElseThrow();
+
+      assertFalse(decide.open());
+      assertEquals(
+          List.of(
+              "“Return what you hold” comes first, and it has not been recorded.",
+              "2 March 2026 at 9am is too early for “What happens next”. The first day is 5 March"
+                  + " 2026."),
+          CaseScenario.messages(decide.refused()));
+      assertEquals(
+          List.of(
+              "“Learning exercise” cannot be chosen in this case, because this is not so: the"
+                  + " child is alive."),
+          CaseScenario.messages(decide.options().get(1).refused()));
+      assertEquals("reasons", decide.asks().get(0).field().id());
+    }
+
+    @Test
+    void is_not_offered_when_it_was_done_or_is_not_asked_for() {
+      CaseScenario story =
+          CaseScenario.referred().by(PeopleFixtures.DIRECTOR).does(notified(yes()));
+
+      assertTrue(story.offer(Offer.Act.DO, "notice").isEmpty());
+      assertTrue(story.offer(Offer.Act.DO, "family").isEmpty());
+      assertTrue(story.offer(Offer.Act.DO, "log").isPresent());
+    }
+
+    @Test
+    void after_a_challenge_is_to_answer_it_with_a_new_decision() {
+      CaseScenario story =
+          CaseScenario.referred()
+              .decided("review")
+              .by(PeopleFixtures.SCRUTINEER)
+              .does(answers("scrutiny", "challenge"));
+
+      assertEquals(
+          "What happens next: decide again, to answer “Challenges” (Scrutineer's answer)",
+          story.offer(Offer.Act.DECIDE, "what-next").orElseThrow().label());
+      assertTrue(story.offer(Offer.Act.ENDORSE, "scrutiny").isEmpty());
+    }
+
+    @Test
+    void after_a_disagreement_is_to_settle_it_at_the_current_escalation_level() {
+      CaseScenario story =
+          CaseScenario.referred().returned().by(PeopleFixtures.DIRECTOR).does(disagree());
+
+      assertEquals(
+          "Settle the disagreement: with the Chief Executive",
+          story.offer(Offer.Act.SETTLE_DISAGREEMENT, "what-next").orElseThrow().label());
+      assertTrue(story.offer(Offer.Act.DECIDE, "what-next").isEmpty());
+    }
+
+    @Test
+    void is_refused_while_it_would_be_too_early() {
+      Offer early =
+          CaseScenario.referred()
+              .asked()
+              .by(PeopleFixtures.DIRECTOR)
+              .does(returns("council"))
+              .by(PeopleFixtures.OFFICER)
+              .does(returns("police"))
+              .by(PeopleFixtures.CLERK)
+              .does(returns("icb"))
+              .offer(Offer.Act.DECIDE, "what-next")
+              .orElseThrow();
+
+      assertEquals(
+          List.of(
+              "2 March 2026 at 10am is too early for “What happens next”. The first day is 5 March"
+                  + " 2026."),
+          CaseScenario.messages(early.refused()));
+      assertTrue(
+          CaseScenario.referred()
+              .returned()
+              .offer(Offer.Act.DECIDE, "what-next")
+              .orElseThrow()
+              .open());
+    }
+
+    @Test
+    void a_meeting_may_be_planned_however_early_it_is() {
+      assertTrue(
+          CaseScenario.referred()
+              .asked()
+              .offer(Offer.Act.PLAN_MEETING, "what-next")
+              .orElseThrow()
+              .refused()
+              .stream()
+              .noneMatch(r -> r.says().contains("too early")));
+    }
+
+    @Test
+    void a_date_that_may_be_changed_is_offered_by_its_rule() {
+      Offer extend = CaseScenario.referred().offer(Offer.Act.EXTEND, "returns").orElseThrow();
+
+      assertEquals("NS-H-03", extend.options().get(0).id());
+    }
+  }
+
+  @Test
+  void a_step_that_is_not_taken_has_no_outcome() {
+    assertEquals(Optional.empty(), CaseScenario.referred().step("log").outcome());
+    assertEquals(
+        MET,
+        CaseScenario.referred().by(PeopleFixtures.OFFICER).does(done("log")).step("log").state());
+  }
+}

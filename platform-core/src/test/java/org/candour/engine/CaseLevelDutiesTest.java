@@ -1,0 +1,247 @@
+package org.candour.engine;
+
+import static org.candour.engine.RuleFixtures.yes;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.day;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.Offer;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.framework.Framework;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard;
+import org.candour.time.OnDate;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The case itself, whatever review follows,")
+class CaseLevelDutiesTest {
+  private final CaseScenario referred =
+      CaseScenario.referred(
+          CaseScenario.of(
+              new FrameworkHistory(List.of(version(1, 2), version(2, 4))), "Mon 2 Mar 2026 9:00"),
+          false);
+
+  /** From the second version, the first notice has a longer deadline. */
+  private static Framework version(int number, int days) {
+    Step told =
+        PathwayFixtures.duty(
+                "told", "Council told", "NS-W-01", PathwayFixtures.MANAGER, StepGuard.none())
+            .by(
+                PathwayFixtures.within(
+                    "NS-W-02", PathwayFixtures.elapsed(days), PathwayFixtures.REFERRAL))
+            .step();
+    Step death =
+        PathwayFixtures.duty(
+                "death",
+                "Death notified",
+                "NS-W-03",
+                PathwayFixtures.DIRECTOR,
+                new StepGuard(Optional.of(yes("died", "the child died")), List.of()))
+            .by(
+                PathwayFixtures.within(
+                    "NS-W-04", PathwayFixtures.elapsed(5), PathwayFixtures.AWARE))
+            .step();
+    Framework base = number == 1 ? Northshire.FIRST : Northshire.SECOND;
+    return Northshire.withCaseDuties(base, told, death);
+  }
+
+  private static JournalEvent done(String duty) {
+    return new JournalEvent.StepDone(
+        ReviewType.OF_CASE, duty, Optional.empty(), Optional.empty(), Map.of());
+  }
+
+  private static StepStatus duty(Assessment assessment, String id) {
+    return assessment.itself().orElseThrow().step(id).orElseThrow();
+  }
+
+  private static StepDeadline due(Assessment assessment, String id) {
+    return duty(assessment, id).due().get(0);
+  }
+
+  private static CaseScenario second(CaseScenario story, String on) {
+    return story
+        .on(on)
+        .by(PeopleFixtures.DIRECTOR)
+        .does(new JournalEvent.ReviewOpened("r2", "forum-review", "council", Map.of()));
+  }
+
+  @Nested
+  class Owes {
+    @Test
+    void duties_that_run_from_the_referral_and_belong_to_no_review() {
+      StepDeadline due = due(referred.assessment(), "told");
+      assertEquals("", due.review());
+      assertEquals(Optional.of(day("Wed 4 Mar 2026")), due.day());
+      assertEquals(StepDeadline.State.OPEN, due.state());
+      assertTrue(referred.assessment().open().contains(due));
+    }
+
+    @Test
+    void a_conditional_duty_once_its_fact_is_true() {
+      assertEquals(State.NOT_ASKED, duty(referred.assessment(), "death").state());
+      CaseScenario died =
+          referred.by(PeopleFixtures.MANAGER).does(CaseScenario.fact("died", CaseScenario.yes()));
+      assertEquals(State.OPEN, duty(died.assessment(), "death").state());
+      assertEquals(
+          Optional.of(day("Fri 6 Mar 2026")),
+          due(died.assessment(), "death").day(),
+          "five working days from becoming aware");
+    }
+
+    @Test
+    void nothing_again_when_another_review_begins() {
+      CaseScenario told = referred.by(PeopleFixtures.MANAGER).does(done("told"));
+      Assessment now = second(told, "Wed 3 Jun 2026 9:00").assessment();
+      assertEquals(2, now.reviews().size());
+      assertEquals(State.MET, duty(now, "told").state());
+      assertEquals(StepDeadline.State.MET, due(now, "told").state());
+    }
+
+    @Test
+    void the_duties_of_the_version_it_was_opened_under() {
+      Assessment now = second(referred, "Wed 3 Jun 2026 9:00").assessment();
+      assertEquals(2, now.review("r2").orElseThrow().version());
+      assertEquals(1, now.itself().orElseThrow().version());
+      assertEquals(Optional.of(day("Wed 4 Mar 2026")), due(now, "told").day());
+    }
+
+    @Test
+    void what_follows_a_correction_of_its_first_referral() {
+      CaseScenario late =
+          referred
+              .on("Tue 3 Mar 2026 9:00")
+              .by(PeopleFixtures.MANAGER)
+              .does(
+                  CaseScenario.corrects(
+                      3,
+                      JournalEvent.Corrected.HAPPENED,
+                      new Value.Moment(at("Sat 28 Feb 2026 9:00"))));
+      assertEquals(Optional.of(day("Tue 3 Mar 2026")), due(late.assessment(), "told").day());
+    }
+
+    @Test
+    void nothing_where_its_framework_says_nothing() {
+      assertEquals(Optional.empty(), CaseScenario.referred().assessment().itself());
+    }
+  }
+
+  @Nested
+  class Accepts {
+    @Test
+    void a_late_duty_and_flags_it() {
+      CaseScenario late =
+          referred.on("Thu 5 Mar 2026 9:00").by(PeopleFixtures.MANAGER).does(done("told"));
+      assertEquals(1, late.flagged(EntryFlag.Kind.LATE).size());
+      assertEquals(StepDeadline.State.MET_LATE, due(late.assessment(), "told").state());
+    }
+
+    @Test
+    void a_planned_date_for_a_duty() {
+      CaseScenario planned =
+          referred
+              .by(PeopleFixtures.MANAGER)
+              .does(
+                  new JournalEvent.DayPlanned(
+                      ReviewType.OF_CASE, "told", new OnDate(day("Tue 3 Mar 2026"))));
+      assertEquals(
+          Optional.of(new OnDate(day("Tue 3 Mar 2026"))),
+          duty(planned.assessment(), "told").planned());
+    }
+
+    @Test
+    void no_duty_before_its_own_referral_once_it_is_done() {
+      CaseScenario told =
+          referred.on("Tue 3 Mar 2026 9:00").by(PeopleFixtures.MANAGER).does(done("told"));
+      assertTrue(
+          CaseScenario.messages(
+                  told.on("Thu 5 Mar 2026 9:00")
+                      .by(PeopleFixtures.MANAGER)
+                      .isRefused(
+                          CaseScenario.corrects(
+                              3,
+                              JournalEvent.Corrected.HAPPENED,
+                              new Value.Moment(at("Wed 4 Mar 2026 9:00")))))
+              .get(0)
+              .startsWith("The referral cannot be after “Council told”"));
+    }
+
+    @Test
+    void it_offers_what_can_be_done() {
+      assertEquals(
+          List.of(Offer.Act.DO),
+          referred.assessment().itself().orElseThrow().offers().stream().map(Offer::act).toList());
+    }
+  }
+
+  @Nested
+  class Refuses {
+    @Test
+    void a_user_who_does_not_own_the_duty() {
+      assertEquals(
+          Optional.of("NS-W-01"),
+          referred
+              .by(PeopleFixtures.OFFICER)
+              .isRefused(done("told"))
+              .get(0)
+              .rule()
+              .map(rule -> rule.id().value()));
+    }
+
+    @Test
+    void a_duty_that_is_not_asked_for() {
+      assertTrue(
+          CaseScenario.messages(referred.by(PeopleFixtures.DIRECTOR).isRefused(done("death")))
+              .get(0)
+              .contains("is not asked for in this case"));
+    }
+
+    @Test
+    void to_do_twice_what_was_done() {
+      CaseScenario told = referred.by(PeopleFixtures.MANAGER).does(done("told"));
+      assertEquals(
+          List.of("“Council told” has already been recorded."),
+          CaseScenario.messages(told.by(PeopleFixtures.MANAGER).isRefused(done("told"))));
+    }
+
+    @Test
+    void a_step_of_a_review() {
+      assertEquals(
+          Optional.of("Choose one of the duties of the case, or say which review it belongs to."),
+          referred.by(PeopleFixtures.MANAGER).isRefused(done("request")).get(0).remedy());
+    }
+
+    @Test
+    void to_name_agencies() {
+      assertEquals(
+          List.of("Agencies are asked in a review. Say which one it is."),
+          CaseScenario.messages(
+              referred
+                  .by(PeopleFixtures.MANAGER)
+                  .isRefused(
+                      new JournalEvent.AgenciesNamed(ReviewType.OF_CASE, Set.of("council")))));
+    }
+
+    @Test
+    void a_duty_where_its_framework_says_nothing() {
+      assertEquals(
+          List.of("This framework sets no duties of a case itself."),
+          CaseScenario.messages(
+              CaseScenario.referred().by(PeopleFixtures.MANAGER).isRefused(done("told"))));
+    }
+  }
+}

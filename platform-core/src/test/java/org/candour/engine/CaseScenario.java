@@ -1,0 +1,401 @@
+package org.candour.engine;
+
+import static org.candour.engine.TestDates.at;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.body.Actor;
+import org.candour.body.AttendanceClass;
+import org.candour.body.Attendee;
+import org.candour.body.MeetingMode;
+import org.candour.body.Register;
+import org.candour.body.SeatResolver;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.Offer;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.Ruling;
+import org.candour.framework.Framework;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.AttachedFile;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
+import org.candour.journal.Sitting;
+import org.candour.quorum.vote.Ballot;
+import org.candour.quorum.vote.Vote;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.AtInstant;
+import org.candour.time.EventTime;
+
+/**
+ * An immutable test builder for a case of the fictional partnership: it records events and exposes
+ * the resulting assessment. Each step returns a new value.
+ */
+public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> why) {
+
+  public static CaseScenario of(FrameworkHistory frameworks, String begins) {
+    CaseFile empty =
+        new CaseFile(
+            JournalSubject.ofCase("case-1"),
+            List.of(),
+            frameworks,
+            TestDates.CALENDAR,
+            PeopleFixtures.APPOINTMENTS);
+    return new CaseScenario(empty, at(begins), Optional.empty());
+  }
+
+  /** Nothing has been recorded yet. */
+  static CaseScenario blank(String begins) {
+    return of(Northshire.FRAMEWORKS, begins);
+  }
+
+  public static CaseScenario blank(Framework framework, String begins) {
+    return of(new FrameworkHistory(List.of(framework)), begins);
+  }
+
+  /** A living child was referred by the police on Monday 2 March 2026 at 9am. */
+  public static CaseScenario referred() {
+    return referred(blank("Mon 2 Mar 2026 9:00"), false);
+  }
+
+  /** A child who died was referred by the police on Monday 2 March 2026 at 9am. */
+  static CaseScenario referredAfterADeath() {
+    return referred(blank("Mon 2 Mar 2026 9:00"), true);
+  }
+
+  public static CaseScenario referred(CaseScenario story, boolean died) {
+    Map<String, Value> facts = new LinkedHashMap<>();
+    facts.put("child", yes());
+    facts.put("died", new Value.YesNo(died));
+    facts.put("abuse", yes());
+    facts.put("aware", new Value.Moment(at("Fri 27 Feb 2026 15:00")));
+    return story
+        .by(PeopleFixtures.OFFICER)
+        .does(
+            new JournalEvent.CaseOpened("NS-1"),
+            new JournalEvent.FactsRecorded(facts),
+            opened("rapid", "police"));
+  }
+
+  static JournalEvent.ReviewOpened opened(String type, String agency) {
+    return new JournalEvent.ReviewOpened(
+        "r1", type, agency, Map.of("summary", new Value.Text("A fall down the stairs.")));
+  }
+
+  /**
+   * The agencies were asked for returns an hour later, and the council, police and health all
+   * answered.
+   */
+  CaseScenario asked() {
+    return on("Mon 2 Mar 2026 10:00")
+        .by(PeopleFixtures.MANAGER)
+        .does(done("request"))
+        .by(PeopleFixtures.MANAGER)
+        .does(new JournalEvent.AgenciesNamed("r1", Set.of("council", "police", "icb")));
+  }
+
+  public CaseScenario returned() {
+    return asked()
+        .on("Thu 5 Mar 2026 9:00")
+        .by(PeopleFixtures.DIRECTOR)
+        .does(returns("council"))
+        .by(PeopleFixtures.OFFICER)
+        .does(returns("police"))
+        .by(PeopleFixtures.CLERK)
+        .does(returns("icb"));
+  }
+
+  /** The panel decided on 11 March 2026. */
+  public CaseScenario decided(String option) {
+    return returned()
+        .on("Wed 11 Mar 2026 14:00")
+        .by(PeopleFixtures.MANAGER)
+        .does(decides(option, fullPanel()));
+  }
+
+  public CaseScenario on(String time) {
+    return new CaseScenario(caseFile, at(time), why);
+  }
+
+  CaseScenario because(String reason) {
+    return new CaseScenario(caseFile, now, Optional.of(reason));
+  }
+
+  public By by(PersonId person) {
+    return new By(person);
+  }
+
+  /** The user who acts or reports. */
+  public final class By {
+    private final PersonId person;
+
+    By(PersonId person) {
+      this.person = person;
+    }
+
+    public CaseScenario does(JournalEvent... what) {
+      return accepted(ask(EntryBasis.ACT, now, what));
+    }
+
+    public CaseScenario reports(EventTime happened, JournalEvent... what) {
+      return accepted(ask(EntryBasis.REPORT, happened, what));
+    }
+
+    public List<Reason> isRefused(JournalEvent... what) {
+      return refused(ask(EntryBasis.ACT, now, what));
+    }
+
+    public List<Reason> isRefusedToReport(EventTime happened, JournalEvent... what) {
+      return refused(ask(EntryBasis.REPORT, happened, what));
+    }
+
+    public Ruling ask(EntryBasis basis, EventTime happened, JournalEvent... what) {
+      Actor actor = new Actor(person, "as appointed");
+      Proposal proposal = new Proposal(List.of(what), happened, now.instant(), actor, basis, why);
+      return Engine.validate(caseFile, proposal);
+    }
+  }
+
+  private CaseScenario accepted(Ruling ruling) {
+    if (ruling instanceof Ruling.Refused refused) {
+      throw new AssertionError("refused: " + messages(refused.reasons()));
+    }
+    List<JournalEntry> longer = new ArrayList<>(caseFile.journal());
+    longer.addAll(((Ruling.Admitted) ruling).entries());
+    CaseFile grown =
+        new CaseFile(
+            caseFile.subject(),
+            longer,
+            caseFile.frameworks(),
+            caseFile.calendar(),
+            caseFile.appointments());
+    return new CaseScenario(grown, now, Optional.empty());
+  }
+
+  private static List<Reason> refused(Ruling ruling) {
+    return assertInstanceOf(Ruling.Refused.class, ruling).reasons();
+  }
+
+  public static List<String> messages(List<Reason> reasons) {
+    return reasons.stream().map(Reason::says).toList();
+  }
+
+  public Assessment assessment() {
+    return Engine.assess(caseFile, now.instant(), now.instant());
+  }
+
+  Assessment asKnownAt(String knownAt) {
+    return Engine.assess(caseFile, at(knownAt).instant(), now.instant());
+  }
+
+  public Assessment about(String about) {
+    return Engine.assess(caseFile, now.instant(), at(about).instant());
+  }
+
+  public StepStatus step(String step) {
+    return step(assessment(), step);
+  }
+
+  public static StepStatus step(Assessment assessment, String step) {
+    return assessment.review("r1").orElseThrow().step(step).orElseThrow();
+  }
+
+  public StepDeadline due(String step, String rule) {
+    return due(assessment(), step, rule);
+  }
+
+  static StepDeadline due(Assessment assessment, String step, String rule) {
+    return step(assessment, step).due().stream()
+        .filter(d -> d.rule().id().value().equals(rule))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  Optional<Offer> offer(Offer.Act act, String step) {
+    return assessment().review("r1").orElseThrow().offers().stream()
+        .filter(o -> o.act() == act && o.step().equals(step))
+        .findFirst();
+  }
+
+  public JournalEntry last() {
+    return caseFile.journal().get(caseFile.journal().size() - 1);
+  }
+
+  public List<String> flagged(EntryFlag.Kind kind) {
+    return last().verdict().marks().stream()
+        .filter(m -> m.kind() == kind)
+        .map(EntryFlag::says)
+        .toList();
+  }
+
+  // --- event factories ---
+
+  public static Value yes() {
+    return new Value.YesNo(true);
+  }
+
+  static Value no() {
+    return new Value.YesNo(false);
+  }
+
+  static JournalEvent fact(String id, Value value) {
+    return new JournalEvent.FactsRecorded(Map.of(id, value));
+  }
+
+  public static JournalEvent done(String step) {
+    return new JournalEvent.StepDone("r1", step, Optional.empty(), Optional.empty(), Map.of());
+  }
+
+  public static JournalEvent notified(Value checked) {
+    return new JournalEvent.StepDone(
+        "r1", "notice", Optional.empty(), Optional.empty(), Map.of("checked", checked));
+  }
+
+  static JournalEvent returns(String agency) {
+    return returns(agency, "return");
+  }
+
+  static JournalEvent returns(String agency, String answer) {
+    return new JournalEvent.StepDone(
+        "r1", "returns", Optional.of(agency), Optional.of(answer), Map.of());
+  }
+
+  public static JournalEvent.DecisionMade decides(String option, Sitting sitting) {
+    return decides(option, Optional.of(sitting), Optional.empty());
+  }
+
+  static JournalEvent.DecisionMade decides(
+      String option, Optional<Sitting> sitting, Optional<Long> adopts) {
+    return new JournalEvent.DecisionMade(
+        "r1",
+        "what-next",
+        option,
+        Map.of("reasons", new Value.Text("It was serious.")),
+        sitting,
+        adopts);
+  }
+
+  public static JournalEvent answers(String endorsement, String outcome) {
+    return new JournalEvent.EndorsementGiven("r1", endorsement, outcome, Map.of());
+  }
+
+  static JournalEvent disagree() {
+    return new JournalEvent.DisagreementRaised(
+        "r1",
+        "what-next",
+        Map.of("reason", new Value.Text("They see it differently.")),
+        Optional.empty());
+  }
+
+  static JournalEvent settles(String option) {
+    return settles(option, Optional.empty());
+  }
+
+  static JournalEvent.DisagreementSettled settles(String option, Optional<Sitting> sitting) {
+    return new JournalEvent.DisagreementSettled(
+        "r1",
+        "what-next",
+        option,
+        Map.of("reasons", new Value.Text("It was serious.")),
+        sitting,
+        Optional.empty());
+  }
+
+  static JournalEvent extended(String step, String rule, String until) {
+    return new JournalEvent.Extended(
+        "r1", step, rule, TestDates.day(until), Map.of("reason", new Value.Text("A funeral.")));
+  }
+
+  /** Attaches a file to a step of the first review. */
+  public static JournalEvent attaches(String step, Optional<String> agency) {
+    return new JournalEvent.FileAttached(
+        Optional.of("r1"),
+        Optional.of(step),
+        agency,
+        new AttachedFile("f1", "application/pdf", 312, "00ff", Optional.empty()),
+        Map.of(AttachedFile.NAME, new Value.Text("Notes.pdf")));
+  }
+
+  public static JournalEvent corrects(long place, String field, Value value) {
+    return new JournalEvent.Corrected(place, field, Map.of(field, value));
+  }
+
+  public static JournalEvent withdraws(long place) {
+    return new JournalEvent.Corrected(place, JournalEvent.Corrected.WITHDRAWN, Map.of());
+  }
+
+  // --- meetings ---
+
+  /** A sitting at which the council, the police and health are present and all agree. */
+  public static Sitting fullPanel() {
+    return panel(PeopleFixtures.DIRECTOR, PeopleFixtures.INSPECTOR, PeopleFixtures.NURSE);
+  }
+
+  /** A sitting at which these members are present and all agree. The first one chairs. */
+  static Sitting panel(PersonId... people) {
+    List<Attendee> present =
+        List.of(people).stream().flatMap(person -> seated("panel", person).stream()).toList();
+    assertTrue(present.size() >= people.length, "everybody has a seat");
+    return chairedBy(people[0], sitting("panel", present, Ballot.AYE));
+  }
+
+  /** Copies the sitting with this person in the chair. */
+  static Sitting chairedBy(PersonId person, Sitting s) {
+    return new Sitting(
+        s.body(),
+        s.meeting(),
+        s.item(),
+        s.place(),
+        s.hash(),
+        Optional.of(person),
+        s.present(),
+        s.votes(),
+        s.withdrawn());
+  }
+
+  static Sitting sitting(String body, List<Attendee> present, Ballot ballot) {
+    List<Vote> votes =
+        present.stream()
+            .filter(a -> a.seat().isPresent())
+            .map(a -> new Vote(a.person(), a.seat().orElseThrow(), ballot))
+            .toList();
+    return new Sitting(body, "m1", "i1", 7, "", Optional.empty(), present, votes, 0);
+  }
+
+  static List<Attendee> seated(String body, PersonId person) {
+    Framework framework = Northshire.FIRST;
+    Register register = framework.register();
+    var day = TestDates.day("Wed 11 Mar 2026");
+    return new SeatResolver(
+            register, framework.body(body).orElseThrow(), PeopleFixtures.APPOINTMENTS)
+            .of(person, "", day, new org.candour.criteria.Facts(Map.of("school-age", yes())))
+            .offers()
+            .stream()
+            .map(
+                o ->
+                    o.toAttendee(
+                        PeopleFixtures.APPOINTMENTS.postsOf(person, day),
+                        MeetingMode.IN_ROOM,
+                        "Member for " + o.seat().agency().orElse(""),
+                        register))
+            .toList();
+  }
+
+  static Attendee guest(PersonId person) {
+    return Attendee.guest(
+        person, Optional.empty(), AttendanceClass.INVITEE, MeetingMode.IN_ROOM, "A guest");
+  }
+}

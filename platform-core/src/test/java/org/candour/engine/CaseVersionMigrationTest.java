@@ -1,0 +1,228 @@
+package org.candour.engine;
+
+import static org.candour.engine.CaseScenario.done;
+import static org.candour.engine.CaseScenario.returns;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.on;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.engine.trial.CaseDifference;
+import org.candour.engine.trial.CaseTrialResult;
+import org.candour.engine.trial.VersionTrial;
+import org.candour.framework.Framework;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.AgenciesNamed;
+import org.candour.journal.JournalEvent.GoesByVersion;
+import org.candour.journal.JournalEvent.SittingPlanned;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** From June, agencies have 8 days for their return instead of 10. */
+@DisplayName("Migrating an open case to another policy version")
+class CaseVersionMigrationTest {
+  private static final GoesByVersion SECOND = new GoesByVersion(2, Set.of("r1"));
+
+  /**
+   * Referred in May with returns requested in June, so that the returns have a deadline under
+   * either version.
+   */
+  private final CaseScenario story =
+      CaseScenario.referred(CaseScenario.blank("Thu 28 May 2026 9:00"), false)
+          .on("Mon 1 Jun 2026 10:00")
+          .by(PeopleFixtures.MANAGER)
+          .does(done("request"))
+          .by(PeopleFixtures.MANAGER)
+          .does(new AgenciesNamed("r1", Set.of("council", "police")));
+
+  private final CaseScenario moved = story.by(PeopleFixtures.MANAGER).does(SECOND);
+
+  private static String due(CaseScenario story, String step) {
+    return story.step(step).due().get(0).day().map(Object::toString).orElse("none");
+  }
+
+  @Nested
+  class Succeeds {
+    @Test
+    void and_open_deadlines_are_recalculated() {
+      assertEquals("2026-06-10", due(story, "returns"));
+      assertEquals("2026-06-08", due(moved, "returns"));
+      assertEquals(2, moved.assessment().reviews().get(0).version());
+    }
+
+    @Test
+    void and_later_entries_are_validated_against_the_new_version() {
+      CaseScenario answered = moved.by(PeopleFixtures.DIRECTOR).does(returns("council"));
+      assertEquals(2, last(answered).stamp().framework());
+      assertEquals(1, answered.caseFile().journal().get(3).stamp().framework());
+    }
+
+    @Test
+    void but_earlier_events_are_validated_against_the_version_of_their_time() {
+      CaseScenario later = moved.on("Wed 10 Jun 2026 9:00");
+      CaseScenario before =
+          later.by(PeopleFixtures.MANAGER).reports(on("Mon 1 Jun 2026"), returns("council"));
+      assertEquals(1, last(before).stamp().framework());
+      CaseScenario after =
+          later.by(PeopleFixtures.MANAGER).reports(on("Tue 9 Jun 2026"), returns("council"));
+      assertEquals(2, last(after).stamp().framework());
+    }
+
+    private JournalEntry last(CaseScenario caseScenario) {
+      return caseScenario.caseFile().journal().get(caseScenario.caseFile().journal().size() - 1);
+    }
+  }
+
+  @Nested
+  class Is_refused {
+    private List<String> refused(CaseScenario caseScenario, GoesByVersion what) {
+      return CaseScenario.messages(caseScenario.by(PeopleFixtures.MANAGER).isRefused(what));
+    }
+
+    @Test
+    void for_a_version_that_is_unknown_or_not_yet_in_force() {
+      CaseScenario may = CaseScenario.referred(CaseScenario.blank("Thu 28 May 2026 9:00"), false);
+      assertEquals(List.of("Version 2 is not in force today."), refused(may, SECOND));
+      assertEquals(
+          List.of("This partnership has published no version 7."),
+          refused(story, new GoesByVersion(7, Set.of("r1"))));
+      assertEquals(
+          List.of("Version 1 is not in force today."),
+          refused(moved, new GoesByVersion(1, Set.of("r1"))));
+    }
+
+    @Test
+    void a_second_time() {
+      assertEquals(List.of("This case goes by version 2 already."), refused(moved, SECOND));
+    }
+
+    @Test
+    void unless_it_is_a_current_act_of_the_business_unit() {
+      assertEquals(
+          List.of("The business unit says by which version of the policy a case goes."),
+          CaseScenario.messages(story.by(PeopleFixtures.OFFICER).isRefused(SECOND)));
+      assertEquals(
+          List.of("A case goes by another version from now on, not from an earlier day."),
+          CaseScenario.messages(
+              story.by(PeopleFixtures.MANAGER).isRefusedToReport(on("Mon 1 Jun 2026"), SECOND)));
+    }
+
+    @Test
+    void for_only_some_of_its_reviews() {
+      assertEquals(
+          List.of("Every review that is open goes by that version, and no other."),
+          refused(story, new GoesByVersion(2, Set.of())));
+    }
+
+    @Test
+    void for_an_older_version() {
+      long place = moved.caseFile().journal().size();
+      assertEquals(
+          List.of("By which version a case goes cannot be taken back."),
+          CaseScenario.messages(
+              moved.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(place))));
+    }
+  }
+
+  @Nested
+  class While_something_is_being_decided {
+    private List<String> against(CaseScenario caseScenario) {
+      return new VersionTrial(Northshire.FRAMEWORKS, Northshire.SECOND)
+          .runOn(caseScenario.caseFile(), caseScenario.now().instant()).against().stream()
+              .map(r -> r.says() + " " + r.remedy().orElse(""))
+              .toList();
+    }
+
+    @Test
+    void is_blocked_until_the_decision_is_made() {
+      CaseScenario returned = CaseScenario.referred().returned();
+      assertEquals(List.of(), against(returned));
+      assertEquals(
+          List.of(
+              "“What happens next” waits for an answer: “Scrutineer's answer”. Record the"
+                  + " answer first."),
+          against(CaseScenario.referred().decided("review")));
+      assertEquals(
+          List.of("Those who decide on “What happens next” disagree. Settle that first."),
+          against(returned.by(PeopleFixtures.DIRECTOR).does(CaseScenario.disagree())));
+    }
+
+    @Test
+    void is_blocked_once_its_meeting_has_begun() {
+      CaseScenario planned =
+          CaseScenario.referred()
+              .returned()
+              .by(PeopleFixtures.MANAGER)
+              .does(
+                  new SittingPlanned(
+                      "r1",
+                      "what-next",
+                      "panel",
+                      "m1",
+                      "i1",
+                      at("Wed 11 Mar 2026 14:00"),
+                      Map.of()));
+      assertEquals(List.of(), against(planned));
+      assertEquals(
+          List.of(
+              "“What happens next” was to be decided on 11 March 2026 at 2pm, and nothing is"
+                  + " recorded of it. Record what was decided, or set another day."),
+          against(planned.on("Wed 11 Mar 2026 14:30")));
+    }
+
+    @Test
+    void is_blocked_if_the_version_lacks_the_outcome_reached() {
+      Framework lacking =
+          Northshire.version(2, TestDates.day("Mon 1 Jun 2026"), PathwayFixtures.forumReview());
+      assertEquals(
+          List.of(
+              "Version 2 has no “Rapid review” any more. Let the case end by the version that it"
+                  + " goes by."),
+          new VersionTrial(new FrameworkHistory(List.of(Northshire.FIRST, lacking)), lacking)
+              .runOn(story.caseFile(), story.now().instant()).against().stream()
+                  .map(r -> r.says() + " " + r.remedy().orElse(""))
+                  .toList());
+    }
+  }
+
+  @Nested
+  class As_a_dry_run {
+    private CaseTrialResult forecast(VersionTrial attempt) {
+      return attempt.runOn(story.caseFile(), story.now().instant());
+    }
+
+    @Test
+    void forecasts_the_actual_result() {
+      CaseTrialResult published = forecast(VersionTrial.published(Northshire.FRAMEWORKS, 2));
+      CaseTrialResult draft =
+          forecast(
+              VersionTrial.draft(
+                  new FrameworkHistory(List.of(Northshire.FIRST)), Northshire.SECOND));
+      assertEquals(published, draft);
+      assertEquals(
+          List.of(
+              sooner("Northshire Council", LocalDate.of(2026, 6, 8)),
+              sooner("Northshire Police", LocalDate.of(2026, 6, 8))),
+          published.differences());
+    }
+
+    private static CaseDifference sooner(String owes, LocalDate to) {
+      return new CaseDifference(
+          CaseDifference.Kind.SOONER,
+          "Rapid review",
+          "Return what you hold",
+          "NS-H-03",
+          owes,
+          "2 working days",
+          false,
+          Optional.of(LocalDate.of(2026, 6, 10)),
+          Optional.of(to));
+    }
+  }
+}

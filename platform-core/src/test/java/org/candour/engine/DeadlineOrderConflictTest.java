@@ -1,0 +1,72 @@
+package org.candour.engine;
+
+import static org.candour.engine.TestDates.day;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.candour.engine.closure.DeadlineOrderConflict;
+import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard;
+import org.candour.time.CountingConvention;
+import org.candour.time.Days;
+import org.candour.time.WorkingCalendar;
+import org.candour.time.WorkingDays;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A closed day that moves a step's deadline past that of a dependent step")
+class DeadlineOrderConflictTest {
+  /**
+   * Assessment is due within 5 working days and notification within 7 days, so both fall on Monday
+   * 9 March.
+   */
+  private static CaseScenario story(StepGuard guard) {
+    Step assess =
+        PathwayFixtures.duty(
+                "assess", "Assess it", "NS-X-01", PathwayFixtures.MANAGER, StepGuard.none())
+            .by(
+                PathwayFixtures.within(
+                    "NS-X-02",
+                    new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_0),
+                    PathwayFixtures.REFERRAL))
+            .step();
+    Step tell =
+        PathwayFixtures.duty(
+                "tell", "Tell the regulator", "NS-X-03", PathwayFixtures.MANAGER, guard)
+            .by(PathwayFixtures.within("NS-X-04", new Days(7), PathwayFixtures.REFERRAL))
+            .step();
+    var type = PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(assess, tell));
+    return CaseScenario.referred(
+        CaseScenario.blank(
+            Northshire.version(1, day("Thu 1 Jan 2026"), type), "Mon 2 Mar 2026 9:00"),
+        false);
+  }
+
+  private static List<String> closing(String day, CaseScenario story) {
+    Map<LocalDate, String> closures = new HashMap<>(TestDates.CALENDAR.closures());
+    closures.put(day(day), "office closed: Staff training");
+    WorkingCalendar then =
+        new WorkingCalendar("then", 4, closures, TestDates.CALENDAR.knownUntil());
+    return Engine.movedDates(story.caseFile(), then, story.now().instant()).outOfOrder().stream()
+        .map(DeadlineOrderConflict::says)
+        .toList();
+  }
+
+  @Test
+  void is_reported_with_a_message() {
+    assertEquals(
+        List.of(
+            "“Assess it” would be due by 10 March 2026. “Tell the regulator” has to wait for it,"
+                + " and is due by 9 March 2026 already."),
+        closing("Wed 4 Mar 2026", story(PathwayFixtures.after("assess"))));
+  }
+
+  @Test
+  void is_not_reported_if_nothing_moves_or_nothing_depends_on_it() {
+    assertEquals(List.of(), closing("Wed 11 Mar 2026", story(PathwayFixtures.after("assess"))));
+    assertEquals(List.of(), closing("Wed 4 Mar 2026", story(StepGuard.none())));
+  }
+}

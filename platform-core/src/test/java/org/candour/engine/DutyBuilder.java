@@ -1,0 +1,88 @@
+package org.candour.engine;
+
+import java.util.List;
+import org.candour.form.Option;
+import org.candour.form.PathwayQuestion;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.pathway.TimeLimit;
+
+/** A test builder for duty steps. */
+public record DutyBuilder(Step.Obligation step) {
+  public DutyBuilder by(TimeLimit... limits) {
+    return new DutyBuilder(
+        new Step.Obligation(
+            step.id(),
+            step.name(),
+            step.rule(),
+            step.guard(),
+            List.of(limits),
+            step.owner(),
+            step.asks(),
+            step.answers(),
+            step.tells()));
+  }
+
+  DutyBuilder asking(PathwayQuestion... asks) {
+    return new DutyBuilder(
+        new Step.Obligation(
+            step.id(),
+            step.name(),
+            step.rule(),
+            step.guard(),
+            step.limits(),
+            step.owner(),
+            List.of(asks),
+            step.answers(),
+            step.tells()));
+  }
+
+  /** Copies the step so that it notifies these recipients. */
+  static Step notifying(Step plain, Owner... whom) {
+    Step.Obligation step = (Step.Obligation) plain;
+    return new Step.Obligation(
+        step.id(),
+        step.name(),
+        step.rule(),
+        step.guard(),
+        step.limits(),
+        step.owner(),
+        step.asks(),
+        step.answers(),
+        List.of(whom));
+  }
+
+  /** Copies the step so that it needs prior approval from a manager of the agency. */
+  static Step withManagerApproval(Step plain) {
+    Step.Obligation step = (Step.Obligation) plain;
+    return new Step.Obligation(
+        step.id(),
+        step.name(),
+        step.rule(),
+        step.guard(),
+        step.limits(),
+        step.owner(),
+        step.asks(),
+        step.answers(),
+        step.tells(),
+        step.byReferral(),
+        step.involving(),
+        true);
+  }
+
+  DutyBuilder answering(String... answers) {
+    List<Option> options =
+        List.of(answers).stream().map(a -> new Option(a, a.replace('-', ' '))).toList();
+    return new DutyBuilder(
+        new Step.Obligation(
+            step.id(),
+            step.name(),
+            step.rule(),
+            step.guard(),
+            step.limits(),
+            step.owner(),
+            step.asks(),
+            options,
+            step.tells()));
+  }
+}

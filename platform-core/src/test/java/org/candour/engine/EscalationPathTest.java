@@ -1,0 +1,298 @@
+package org.candour.engine;
+
+import static org.candour.engine.CaseScenario.disagree;
+import static org.candour.engine.CaseScenario.fact;
+import static org.candour.engine.CaseScenario.settles;
+import static org.candour.engine.CaseScenario.withdraws;
+import static org.candour.engine.CaseScenario.yes;
+import static org.candour.engine.RuleFixtures.rule;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.day;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.Offer;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.framework.Framework;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.EscalationPath;
+import org.candour.pathway.Owner;
+import org.candour.rule.Reason;
+import org.candour.rule.Rule;
+import org.candour.time.CountingConvention;
+import org.candour.time.WorkingDays;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The Director has five working days. The next level is the Chief Executive (after a death, the
+ * Chief Constable), and the last is the scrutineer.
+ */
+@DisplayName("A disagreement is escalated one level at a time")
+class EscalationPathTest {
+  private static final Rule FIVE = rule("NS-J-03", "The Director has five working days.");
+  private static final Owner DIRECTOR = new Owner.HolderOf("director", "the Director");
+  private static final Owner CHIEF = new Owner.HolderOf("chief", "the Chief Executive");
+  private static final Owner CONSTABLE = new Owner.HolderOf("commissioner", "the Chief Constable");
+  private static final Owner SCRUTINEER = new Owner.HolderOf("scrutineer", "the Scrutineer");
+
+  private static final Framework IN_TURN =
+      Northshire.withEscalationPath(
+          new EscalationPath(
+              "up",
+              "Where a disagreement goes",
+              Northshire.DISPUTE,
+              List.of(
+                  new EscalationPath.EscalationLevel(
+                      List.of(new EscalationPath.Route(Optional.empty(), DIRECTOR)),
+                      Optional.of(new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_0)),
+                      Optional.of(FIVE)),
+                  new EscalationPath.EscalationLevel(
+                      List.of(
+                          new EscalationPath.Route(Optional.of(Northshire.DIED), CONSTABLE),
+                          new EscalationPath.Route(Optional.empty(), CHIEF)),
+                      Optional.empty(),
+                      Optional.empty()),
+                  new EscalationPath.EscalationLevel(Optional.empty(), SCRUTINEER))));
+
+  private static CaseScenario disagreed(boolean died) {
+    return CaseScenario.referred(CaseScenario.blank(IN_TURN, "Mon 2 Mar 2026 9:00"), died)
+        .returned()
+        .on("Wed 11 Mar 2026 14:00")
+        .by(PeopleFixtures.MANAGER)
+        .does(disagree());
+  }
+
+  private static JournalEvent escalates(int rung) {
+    return new JournalEvent.DisagreementEscalated(
+        "r1",
+        "what-next",
+        rung,
+        Map.of("reason", new Value.Text("No way was found.")),
+        Optional.empty());
+  }
+
+  private final CaseScenario first = disagreed(false);
+
+  @Nested
+  class The_first_level {
+    @Test
+    void has_its_own_time_which_is_shown_with_how_it_was_counted() {
+      StepDeadline due = first.due("what-next", "NS-J-03");
+
+      assertEquals(Optional.of(day("Wed 18 Mar 2026")), due.day());
+      assertEquals("the Director", due.owesName());
+      assertEquals(StepDeadline.State.OPEN, due.state());
+      assertTrue(due.says().contains("Counted from: the disagreement came to the Director."));
+    }
+
+    @Test
+    void is_overdue_when_it_did_not_settle_it_in_time() {
+      assertEquals(
+          StepDeadline.State.OVERDUE,
+          CaseScenario.due(first.about("Thu 19 Mar 2026 9:00"), "what-next", "NS-J-03").state());
+    }
+
+    @Test
+    void settles_it() {
+      assertEquals(
+          State.MET,
+          first.by(PeopleFixtures.DIRECTOR).does(settles("review")).step("what-next").state());
+    }
+
+    @Test
+    void is_flagged_late_when_it_settles_after_its_deadline() {
+      CaseScenario late =
+          first.on("Thu 19 Mar 2026 9:00").by(PeopleFixtures.DIRECTOR).does(settles("review"));
+
+      assertTrue(
+          late.last().verdict().marks().stream()
+              .anyMatch(m -> m.rule().equals(Optional.of("NS-J-03"))));
+    }
+  }
+
+  @Nested
+  class No_level_is_skipped {
+    @Test
+    void by_a_later_one_that_settles_it() {
+      List<Reason> refused = first.by(PeopleFixtures.CHIEF).isRefused(settles("review"));
+
+      assertEquals(
+          List.of("“What happens next” is with the Director, and no rung is skipped."),
+          CaseScenario.messages(refused));
+      assertEquals(Optional.of(Northshire.DISPUTE), refused.get(0).rule());
+    }
+
+    @Test
+    void by_escalating_past_the_next_level() {
+      assertEquals(
+          List.of("“What happens next” goes to the Chief Executive next, and no rung is skipped."),
+          CaseScenario.messages(first.by(PeopleFixtures.DIRECTOR).isRefused(escalates(3))));
+    }
+
+    @Test
+    void and_what_was_settled_past_it_elsewhere_has_no_effect() {
+      CaseScenario skipped =
+          first.by(PeopleFixtures.CHIEF).reports(at("Wed 11 Mar 2026 13:30"), settles("review"));
+
+      assertFalse(skipped.last().effective());
+      assertEquals(State.WITH_LADDER, skipped.step("what-next").state());
+    }
+  }
+
+  @Nested
+  class It_is_escalated {
+    private final CaseScenario second =
+        first.on("Fri 13 Mar 2026 9:00").by(PeopleFixtures.DIRECTOR).does(escalates(2));
+
+    @Test
+    void when_the_current_level_passes_it_on() {
+      assertTrue(second.by(PeopleFixtures.CHIEF).does(settles("review")).last().effective());
+      assertEquals(1, second.by(PeopleFixtures.DIRECTOR).isRefused(settles("review")).size());
+    }
+
+    @Test
+    void to_the_next_level_that_applies_to_the_case() {
+      CaseScenario death = disagreed(true).by(PeopleFixtures.DIRECTOR).does(escalates(2));
+
+      assertEquals(1, death.by(PeopleFixtures.CHIEF).isRefused(settles("review")).size());
+      assertTrue(death.by(PeopleFixtures.COMMISSIONER).does(settles("review")).last().effective());
+    }
+
+    @Test
+    void and_the_deadline_of_the_previous_level_stops() {
+      assertTrue(second.step("what-next").due().stream().noneMatch(d -> d.rule().equals(FIVE)));
+    }
+
+    @Test
+    void once_at_a_time() {
+      assertEquals(
+          List.of("“What happens next” has already come to that rung or past it."),
+          CaseScenario.messages(second.by(PeopleFixtures.CHIEF).isRefused(escalates(2))));
+    }
+
+    @Test
+    void to_the_last_and_no_further() {
+      CaseScenario third = second.by(PeopleFixtures.CHIEF).does(escalates(3));
+
+      assertEquals(
+          List.of(
+              "“What happens next” is with the Scrutineer, the last to settle it. It goes no"
+                  + " further."),
+          CaseScenario.messages(third.by(PeopleFixtures.SCRUTINEER).isRefused(escalates(4))));
+      assertTrue(third.offer(Offer.Act.ESCALATE_DISAGREEMENT, "what-next").isEmpty());
+    }
+
+    @Test
+    void back_down_when_that_entry_is_withdrawn() {
+      CaseScenario back = second.by(PeopleFixtures.MANAGER).does(withdraws(second.last().place()));
+
+      assertTrue(back.by(PeopleFixtures.DIRECTOR).does(settles("review")).last().effective());
+    }
+
+    @Test
+    void not_before_anybody_disagreed() {
+      CaseScenario ready =
+          CaseScenario.referred(CaseScenario.blank(IN_TURN, "Mon 2 Mar 2026 9:00"), false)
+              .returned()
+              .on("Wed 11 Mar 2026 14:00");
+
+      assertEquals(
+          List.of(
+              "No disagreement on “What happens next” has been recorded, so there is nothing to"
+                  + " take up."),
+          CaseScenario.messages(ready.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2))));
+    }
+
+    @Test
+    void no_more_once_it_was_settled_and_a_challenge_is_answered_by_who_settled_it() {
+      CaseScenario challenged =
+          second
+              .by(PeopleFixtures.CHIEF)
+              .does(settles("review"))
+              .by(PeopleFixtures.SCRUTINEER)
+              .does(CaseScenario.answers("scrutiny", "challenge"));
+
+      assertEquals(
+          List.of("“What happens next” is not open, so there is nothing to disagree on."),
+          CaseScenario.messages(challenged.by(PeopleFixtures.MANAGER).isRefused(disagree())));
+      assertTrue(
+          CaseScenario.messages(
+                  challenged
+                      .by(PeopleFixtures.MANAGER)
+                      .isRefused(CaseScenario.decides("exercise", CaseScenario.fullPanel())))
+              .get(0)
+              .startsWith("The disagreement on “What happens next” was settled by"));
+      assertEquals(
+          Optional.of("exercise"),
+          challenged
+              .by(PeopleFixtures.CHIEF)
+              .does(settles("exercise"))
+              .step("what-next")
+              .outcome());
+    }
+  }
+
+  @Nested
+  class Those_who_disagree {
+    @Test
+    void must_wait_for_the_deadline_of_the_level() {
+      List<Reason> refused =
+          first.on("Wed 18 Mar 2026 16:00").by(PeopleFixtures.NURSE).isRefused(escalates(2));
+
+      assertTrue(
+          refused.get(0).says().startsWith("the Director still has time to settle"),
+          () -> CaseScenario.messages(refused).toString());
+      assertEquals(Optional.of(Northshire.DISPUTE), refused.get(0).rule());
+    }
+
+    @Test
+    void may_escalate_once_the_deadline_has_passed() {
+      assertTrue(
+          first
+              .on("Thu 19 Mar 2026 9:00")
+              .by(PeopleFixtures.NURSE)
+              .does(escalates(2))
+              .last()
+              .effective());
+    }
+
+    @Test
+    void are_the_only_ones_besides_the_level_itself_who_may_escalate() {
+      assertEquals(
+          List.of(
+              "“What happens next” is taken up by the Director or by those who disagree."
+                  + " Nothing that you hold here lets you do it."),
+          CaseScenario.messages(first.by(PeopleFixtures.OFFICER).isRefused(escalates(2))));
+    }
+  }
+
+  @Test
+  void cannot_escalate_while_the_next_level_is_unknown() {
+    CaseScenario unknown =
+        first.by(PeopleFixtures.MANAGER).does(fact("died", new Value.NotKnown()));
+
+    assertEquals(
+        List.of(
+            "Who next settles “What happens next” in this case cannot be told from what is"
+                + " known."),
+        CaseScenario.messages(unknown.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2))));
+    CaseScenario known = unknown.by(PeopleFixtures.MANAGER).does(fact("died", yes()));
+    assertTrue(known.by(PeopleFixtures.DIRECTOR).does(escalates(2)).last().effective());
+  }
+
+  @Test
+  void the_offer_names_who_comes_next() {
+    Offer offer = first.offer(Offer.Act.ESCALATE_DISAGREEMENT, "what-next").orElseThrow();
+
+    assertEquals("Let it go up to the Chief Executive", offer.label());
+    assertEquals("2", offer.options().get(0).id());
+  }
+}

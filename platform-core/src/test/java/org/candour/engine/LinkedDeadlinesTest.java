@@ -1,0 +1,211 @@
+package org.candour.engine;
+
+import static org.candour.engine.CaseScenario.extended;
+import static org.candour.engine.TestDates.day;
+import static org.candour.engine.TestDates.on;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.DeadlineAnchor;
+import org.candour.pathway.EndorsementOutcome;
+import org.candour.pathway.NoResponseRule;
+import org.candour.pathway.OutcomeEffect;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard;
+import org.candour.pathway.TimeLimit;
+import org.candour.pathway.TimeLimitShape;
+import org.candour.time.MinimumGap;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Linked deadlines move together")
+class LinkedDeadlinesTest {
+  private static CaseScenario referred(Step... steps) {
+    return CaseScenario.referred(
+        CaseScenario.blank(TimeLimitFixtures.framework(steps), "Mon 2 Mar 2026 9:00"), false);
+  }
+
+  @Nested
+  class An_extension_of_a_decision {
+    private final CaseScenario given =
+        referred(before(), decision(), answer(), outcome())
+            .by(PeopleFixtures.DIRECTOR)
+            .does(extended("decide", "NS-H-51", "Mon 30 Mar 2026"));
+
+    private static TimeLimit within(String rule, int days) {
+      return PathwayFixtures.within(rule, PathwayFixtures.elapsed(days), PathwayFixtures.REFERRAL);
+    }
+
+    private static Step before() {
+      return PathwayFixtures.duty(
+              "prepare", "Prepare", "NS-D-50", PathwayFixtures.MANAGER, StepGuard.none())
+          .by(within("NS-H-49", 10))
+          .step();
+    }
+
+    private static Step decision() {
+      TimeLimit last = within("NS-H-51", 15);
+      return new Step.Decision(
+          "decide",
+          "What follows",
+          RuleFixtures.rule("NS-I-50", "The Director decides."),
+          StepGuard.none(),
+          List.of(
+              within("NS-H-50", 12),
+              new TimeLimit(
+                  last.rule(),
+                  last.shape(),
+                  false,
+                  Optional.of(
+                      new TimeLimit.Extension(
+                          RuleFixtures.rule("NS-H-59", "The Director may extend it."),
+                          List.of(PathwayFixtures.DIRECTOR))))),
+          PathwayFixtures.DIRECTOR,
+          List.of(),
+          List.of(DecisionFixtures.option("review"), DecisionFixtures.option("nothing")),
+          Optional.empty(),
+          false);
+    }
+
+    private static Step answer() {
+      return new Step.Endorsement(
+          "answer",
+          "Scrutineer's answer",
+          RuleFixtures.rule("NS-I-51", "The scrutineer answers."),
+          StepGuard.none(),
+          List.of(within("NS-H-52", 14)),
+          new Owner.HolderOf("scrutineer", "the Independent Scrutineer"),
+          List.of(),
+          "decide",
+          List.of(
+              new EndorsementOutcome(
+                  "agree",
+                  "Agrees",
+                  EndorsementOutcome.Effect.PASSES,
+                  OutcomeEffect.none(),
+                  Set.of())),
+          NoResponseRule.WAITS);
+    }
+
+    private static Step outcome() {
+      return PathwayFixtures.duty(
+              "pass-on",
+              "Pass it on",
+              "NS-D-51",
+              PathwayFixtures.MANAGER,
+              PathwayFixtures.after("answer"))
+          .by(within("NS-H-53", 16))
+          .step();
+    }
+
+    @Test
+    void adds_the_same_working_days_to_its_other_limits_and_to_later_steps() {
+      assertEquals(Optional.of(day("Mon 30 Mar 2026")), given.due("decide", "NS-H-51").day());
+      assertEquals(Optional.of(day("Wed 25 Mar 2026")), given.due("decide", "NS-H-50").day());
+      assertEquals(Optional.of(day("Fri 27 Mar 2026")), given.due("answer", "NS-H-52").day());
+      assertEquals(Optional.of(day("Tue 31 Mar 2026")), given.due("pass-on", "NS-H-53").day());
+      assertTrue(
+          given
+              .due("answer", "NS-H-52")
+              .says()
+              .startsWith(
+                  "Moved to 27 March 2026, because “What follows” was given more time. Before that"
+                      + " it was: 20 March 2026"));
+    }
+
+    @Test
+    void does_not_extend_earlier_steps() {
+      assertEquals(Optional.of(day("Mon 16 Mar 2026")), given.due("prepare", "NS-H-49").day());
+    }
+  }
+
+  @Nested
+  class A_planned_day {
+    private static Step copy() {
+      return PathwayFixtures.duty(
+              "copy", "Copy sent", "NS-P-01", PathwayFixtures.DIRECTOR, StepGuard.none())
+          .step();
+    }
+
+    private static Step publish() {
+      return PathwayFixtures.duty(
+              "publish",
+              "Publish",
+              "NS-P-02",
+              PathwayFixtures.DIRECTOR,
+              PathwayFixtures.after("copy"))
+          .by(
+              TimeLimitFixtures.limit(
+                  "NS-H-30",
+                  new TimeLimitShape.NotBefore(
+                      new MinimumGap(PathwayFixtures.elapsed(7)),
+                      new DeadlineAnchor.StepMet("copy", "the copy was sent"))))
+          .step();
+    }
+
+    @Test
+    void sets_the_deadline_of_a_step_that_must_precede_it() {
+      CaseScenario story = referred(copy(), publish());
+      assertEquals(List.of(), story.step("copy").due());
+
+      CaseScenario planned =
+          story
+              .by(PeopleFixtures.DIRECTOR)
+              .does(new JournalEvent.DayPlanned("r1", "publish", on("Tue 14 Apr 2026")));
+      StepDeadline due = planned.due("copy", "NS-H-30");
+      assertEquals(Optional.of(day("Wed 1 Apr 2026")), due.day());
+      assertEquals(StepDeadline.State.OPEN, due.state());
+    }
+  }
+
+  @Nested
+  class A_duty_fulfilled_by_the_referral {
+    private final CaseScenario story = referred(form());
+
+    private static Step form() {
+      Step.Obligation form =
+          PathwayFixtures.duty(
+                  "form", "Form sent", "NS-F-50", PathwayFixtures.MANAGER, StepGuard.none())
+              .by(
+                  PathwayFixtures.within(
+                      "NS-H-54", PathwayFixtures.elapsed(1), PathwayFixtures.REFERRAL))
+              .step();
+      return new Step.Obligation(
+          form.id(),
+          form.name(),
+          form.rule(),
+          form.guard(),
+          form.limits(),
+          form.owner(),
+          form.asks(),
+          form.answers(),
+          form.tells(),
+          true,
+          Set.of());
+    }
+
+    @Test
+    void is_done_with_it() {
+      assertEquals(StepDeadline.State.MET, story.due("form", "NS-H-54").state());
+    }
+
+    @Test
+    void can_still_be_recorded_for_another_day_once() {
+      CaseScenario recorded =
+          story
+              .on("Thu 5 Mar 2026 9:00")
+              .by(PeopleFixtures.MANAGER)
+              .does(CaseScenario.done("form"));
+      assertEquals(StepDeadline.State.MET_LATE, recorded.due("form", "NS-H-54").state());
+      assertEquals(
+          1, recorded.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.done("form")).size());
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package org.candour.engine;
+
+import static org.candour.engine.CaseScenario.decides;
+import static org.candour.engine.CaseScenario.fullPanel;
+import static org.candour.engine.CaseScenario.panel;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.RecordAnswered;
+import org.candour.journal.JournalEvent.RecordAnswered.Answer;
+import org.candour.rule.Reason;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** The council's director chairs the panel, and the nurse from health is a member. */
+@DisplayName("Recording a decision is separate from making it")
+class MeetingRecordConfirmationTest {
+  private final CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
+  private final CaseScenario byANurse =
+      ready.by(PeopleFixtures.NURSE).does(decides("review", fullPanel()));
+  private final long place = byANurse.last().place();
+
+  private JournalEvent says(Answer answer) {
+    return new RecordAnswered(place, answer, Map.of());
+  }
+
+  private boolean asked(CaseScenario story) {
+    return Engine.unconfirmedAttendances(story.caseFile().journal()).stream()
+        .anyMatch(unconfirmedAttendance -> unconfirmedAttendance.place() == place);
+  }
+
+  private static List<String> findings(CaseScenario story) {
+    return story.assessment().findings().stream().map(f -> f.reason().says()).toList();
+  }
+
+  @Nested
+  class A_decision_recorded_by_a_member {
+    @Test
+    void is_shown_as_awaiting_confirmation() {
+      assertFalse(byANurse.last().effective());
+      assertEquals(State.OPEN, byANurse.step("what-next").state());
+      assertEquals(
+          List.of(
+              "A member recorded this of a meeting. It counts once whoever chaired the meeting, or"
+                  + " the business unit, has confirmed it."),
+          findings(byANurse));
+    }
+
+    @Test
+    void counts_from_the_day_of_the_meeting_once_it_is_confirmed() {
+      for (var who : List.of(PeopleFixtures.DIRECTOR, PeopleFixtures.MANAGER)) {
+        CaseScenario confirmed =
+            byANurse.on("Fri 13 Mar 2026 9:00").by(who).does(says(Answer.CONFIRMED));
+
+        assertEquals(State.MET, confirmed.step("what-next").state());
+        assertEquals(Optional.of(place), confirmed.step("what-next").place());
+        assertEquals(
+            TestDates.day("Wed 11 Mar 2026"),
+            confirmed.step("what-next").met().orElseThrow().day());
+        assertEquals(List.of(), findings(confirmed));
+      }
+    }
+
+    @Test
+    void cannot_be_confirmed_by_its_recorder_or_another_member() {
+      assertEquals(
+          List.of("You recorded this yourself, so somebody else has to confirm it."),
+          CaseScenario.messages(
+              byANurse.by(PeopleFixtures.NURSE).isRefused(says(Answer.CONFIRMED))));
+      assertEquals(
+          List.of("This is confirmed by whoever chaired the meeting, or by the business unit."),
+          CaseScenario.messages(
+              byANurse.by(PeopleFixtures.INSPECTOR).isRefused(says(Answer.CONFIRMED))));
+    }
+
+    @Test
+    void is_shown_with_the_responses_of_others() {
+      CaseScenario denied = byANurse.by(PeopleFixtures.INSPECTOR).does(says(Answer.NOT_THERE));
+
+      assertEquals(2, findings(denied).size());
+      assertTrue(findings(denied).get(1).endsWith("that they were not there."));
+    }
+
+    @Test
+    void is_confirmed_with_a_note_of_a_challenge_that_is_open() {
+      CaseScenario challenged =
+          byANurse
+              .by(PeopleFixtures.SCRUTINEER)
+              .does(
+                  new JournalEvent.ScrutinyNoted(
+                      JournalEvent.ScrutinyNoted.Note.CHALLENGE,
+                      Map.of(JournalEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
+      CaseScenario confirmed = challenged.by(PeopleFixtures.MANAGER).does(says(Answer.CONFIRMED));
+
+      assertTrue(
+          confirmed
+              .flagged(EntryFlag.Kind.NOTE)
+              .contains(
+                  "A challenge of the scrutineer had not been answered when this was confirmed."));
+    }
+
+    @Test
+    void waits_again_once_its_confirmation_is_withdrawn() {
+      CaseScenario confirmed = byANurse.by(PeopleFixtures.MANAGER).does(says(Answer.CONFIRMED));
+      CaseScenario again =
+          confirmed
+              .by(PeopleFixtures.MANAGER)
+              .does(CaseScenario.withdraws(confirmed.last().place()));
+
+      assertEquals(State.OPEN, again.step("what-next").state());
+      again.by(PeopleFixtures.DIRECTOR).does(says(Answer.CONFIRMED));
+    }
+
+    @Test
+    void is_confirmed_once() {
+      CaseScenario confirmed = byANurse.by(PeopleFixtures.DIRECTOR).does(says(Answer.CONFIRMED));
+
+      assertEquals(
+          List.of("This counts already."),
+          CaseScenario.messages(
+              confirmed.by(PeopleFixtures.MANAGER).isRefused(says(Answer.CONFIRMED))));
+    }
+
+    @Test
+    void is_not_confirmed_where_the_meeting_turned_out_not_quorate() {
+      CaseScenario corrected =
+          byANurse
+              .by(PeopleFixtures.MANAGER)
+              .does(
+                  new JournalEvent.AttendanceCorrected(
+                      "r1",
+                      "what-next",
+                      fullPanel().body(),
+                      fullPanel().meeting(),
+                      fullPanel().item(),
+                      panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE)));
+
+      List<Reason> refused = corrected.by(PeopleFixtures.MANAGER).isRefused(says(Answer.CONFIRMED));
+
+      assertTrue(
+          refused.get(0).says().contains("Not quorate"), () -> CaseScenario.messages(refused) + "");
+    }
+
+    @Test
+    void is_not_confirmed_once_it_was_decided_otherwise() {
+      CaseScenario otherwise =
+          byANurse.by(PeopleFixtures.MANAGER).does(decides("exercise", fullPanel()));
+
+      assertEquals(List.of(), findings(otherwise));
+      assertTrue(asked(byANurse) && !asked(otherwise));
+      assertTrue(
+          CaseScenario.messages(
+                  otherwise.by(PeopleFixtures.DIRECTOR).isRefused(says(Answer.CONFIRMED)))
+              .get(0)
+              .startsWith("“What happens next” has already been decided"));
+    }
+  }
+
+  @Nested
+  class A_person_recorded_as_present {
+    private final CaseScenario decided =
+        ready.by(PeopleFixtures.MANAGER).does(decides("review", fullPanel()));
+
+    @Test
+    void may_deny_attending_and_that_is_shown_with_the_decision() {
+      CaseScenario disputed = decided.by(PeopleFixtures.INSPECTOR).does(says(Answer.NOT_THERE));
+
+      assertEquals(State.MET, disputed.step("what-next").state());
+      assertEquals(
+          List.of(
+              "One person who is recorded as having been at this meeting says that they were not"
+                  + " there."),
+          findings(disputed));
+      assertEquals(
+          List.of(), findings(disputed.by(PeopleFixtures.INSPECTOR).does(says(Answer.RIGHT))));
+    }
+
+    @Test
+    void is_the_only_one_who_may_deny_it() {
+      assertEquals(
+          List.of("You are not recorded as having been at that meeting."),
+          CaseScenario.messages(
+              decided.by(PeopleFixtures.HEAD).isRefused(says(Answer.VOTED_OTHERWISE))));
+      assertEquals(
+          List.of("What somebody said for themself is corrected only by that person."),
+          CaseScenario.messages(
+              decided
+                  .by(PeopleFixtures.INSPECTOR)
+                  .does(says(Answer.NOT_THERE))
+                  .by(PeopleFixtures.MANAGER)
+                  .isRefused(CaseScenario.withdraws(place + 1))));
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package org.candour.engine;
+
+import static org.candour.engine.MeetingScenario.called;
+import static org.candour.engine.MeetingScenario.listed;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.day;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.criteria.Value;
+import org.candour.engine.meetings.AttendanceFigures;
+import org.candour.engine.meetings.Invitees;
+import org.candour.engine.meetings.Invitees.Invitee;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.MeetingAnswered;
+import org.candour.journal.JournalEvent.MeetingLinked;
+import org.candour.tenancy.PersonId;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Invitees say whether they will attend a meeting")
+class MeetingRsvpTest {
+  private final MeetingScenario ahead =
+      MeetingScenario.of("panel")
+          .by(PeopleFixtures.MANAGER)
+          .records(called("m1", "Wed 11 Mar 2026 14:00"))
+          .by(PeopleFixtures.MANAGER)
+          .records(listed("baby"));
+
+  private static JournalEvent rsvp(PersonId person, boolean comes, PersonId... deputy) {
+    return new MeetingAnswered("m1", person, comes, List.of(deputy).stream().findFirst());
+  }
+
+  private static List<Invitee> expected(MeetingScenario sessions) {
+    return new Invitees(sessions.bodyFile(), sessions.status()).all();
+  }
+
+  private static List<PersonId> awaitingReply(MeetingScenario sessions) {
+    return expected(sessions).stream()
+        .filter(invitee -> invitee.said().isEmpty())
+        .map(Invitee::person)
+        .toList();
+  }
+
+  @Test
+  void including_holders_of_conditional_seats_once_a_matching_case_is_on_the_agenda() {
+    assertEquals(
+        List.of(PeopleFixtures.DIRECTOR, PeopleFixtures.INSPECTOR, PeopleFixtures.NURSE),
+        awaitingReply(ahead));
+    MeetingScenario school = ahead.by(PeopleFixtures.MANAGER).records(listed("school"));
+    assertTrue(awaitingReply(school).contains(PeopleFixtures.HEAD));
+  }
+
+  @Test
+  void and_may_send_a_deputy_whom_the_policy_allows() {
+    MeetingScenario sent =
+        ahead
+            .by(PeopleFixtures.INSPECTOR)
+            .records(rsvp(PeopleFixtures.INSPECTOR, false, PeopleFixtures.SERGEANT));
+    assertEquals(List.of(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE), awaitingReply(sent));
+    assertTrue(
+        new Invitees(sent.bodyFile(), sent.status()).people().contains(PeopleFixtures.SERGEANT),
+        "the deputy has it in their calendar");
+    assertEquals(
+        List.of("That person may not take their seat as a deputy."),
+        CaseScenario.messages(
+            ahead
+                .by(PeopleFixtures.NURSE)
+                .isRefused(rsvp(PeopleFixtures.NURSE, false, PeopleFixtures.SERGEANT))));
+  }
+
+  @Test
+  void for_themselves_and_the_business_unit_for_others() {
+    assertEquals(
+        List.of("People say themselves whether they come."),
+        CaseScenario.messages(
+            ahead.by(PeopleFixtures.NURSE).isRefused(rsvp(PeopleFixtures.INSPECTOR, false))));
+    assertEquals(
+        List.of(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE),
+        awaitingReply(
+            ahead.by(PeopleFixtures.MANAGER).records(rsvp(PeopleFixtures.INSPECTOR, false))));
+    assertEquals(
+        List.of("That person is not invited to this meeting."),
+        CaseScenario.messages(
+            ahead.by(PeopleFixtures.CLERK).isRefused(rsvp(PeopleFixtures.CLERK, true))));
+  }
+
+  @Test
+  void again_once_it_is_moved_and_until_it_is_over() {
+    MeetingScenario meetingScenario =
+        ahead.by(PeopleFixtures.NURSE).records(rsvp(PeopleFixtures.NURSE, true));
+    MeetingScenario moved =
+        meetingScenario
+            .by(PeopleFixtures.MANAGER)
+            .records(new JournalEvent.MeetingMoved("m1", at("Thu 12 Mar 2026 14:00")));
+    assertEquals(3, awaitingReply(moved).size());
+    MeetingScenario over = moved.on("Fri 13 Mar 2026 9:00");
+    assertEquals(
+        List.of("This meeting is over."),
+        CaseScenario.messages(
+            over.by(PeopleFixtures.NURSE).isRefused(rsvp(PeopleFixtures.NURSE, false))));
+    assertEquals(
+        2,
+        awaitingReply(over.by(PeopleFixtures.MANAGER).records(rsvp(PeopleFixtures.NURSE, false)))
+            .size());
+  }
+
+  @Test
+  void and_join_online_only_at_a_valid_url() {
+    for (String link : List.of("http://example.org/1", "javascript:alert(1)", "https://", "a b")) {
+      assertEquals(
+          1, ahead.by(PeopleFixtures.MANAGER).isRefused(link(new Value.Text(link))).size(), link);
+    }
+    ahead
+        .by(PeopleFixtures.MANAGER)
+        .records(link(new Value.Text("https://video.example.org/j/1?p=2")));
+    ahead.by(PeopleFixtures.MANAGER).records(link(new Value.NotKnown()));
+  }
+
+  private static JournalEvent link(Value link) {
+    return new MeetingLinked("m1", Map.of(MeetingLinked.LINK, link));
+  }
+
+  @Test
+  void so_that_apologies_are_counted_and_a_cancelled_meeting_is_not_an_absence() {
+    MeetingScenario held =
+        ahead
+            .by(PeopleFixtures.INSPECTOR)
+            .records(rsvp(PeopleFixtures.INSPECTOR, false, PeopleFixtures.SERGEANT))
+            .on("Wed 11 Mar 2026 14:00")
+            .with(PeopleFixtures.DIRECTOR)
+            .by(PeopleFixtures.MANAGER)
+            .records(
+                MeetingScenario.arrives(
+                    PeopleFixtures.SERGEANT, org.candour.body.AttendanceClass.DEPUTY))
+            .by(PeopleFixtures.MANAGER)
+            .records(called("m2", "Thu 12 Mar 2026 14:00"))
+            .by(PeopleFixtures.MANAGER)
+            .records(
+                new JournalEvent.MeetingCalledOff(
+                    "m2", Map.of("reason", new Value.Text("Nobody can come."))))
+            .on("Mon 16 Mar 2026 9:00");
+    assertEquals(
+        List.of(
+            member(PeopleFixtures.DIRECTOR, "the seat of council", 1, 0, 0),
+            member(PeopleFixtures.INSPECTOR, "the seat of police", 0, 1, 1),
+            member(PeopleFixtures.NURSE, "the seat of icb", 0, 0, 0)),
+        new AttendanceFigures(held.bodyFile(), held.now().instant())
+            .since(day("Sun 1 Mar 2026")).stream()
+                .map(
+                    member ->
+                        member(
+                            member.person(),
+                            member.seats().get(0),
+                            member.came(),
+                            member.apologies(),
+                            member.deputies()))
+                .toList());
+  }
+
+  private static List<Object> member(
+      PersonId person, String seat, int came, int apologies, int deputies) {
+    return List.of(person, seat, came, apologies, deputies);
+  }
+}

@@ -1,0 +1,201 @@
+package org.candour.engine;
+
+import static org.candour.engine.TestDates.at;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.body.Actor;
+import org.candour.body.AttendanceClass;
+import org.candour.body.MeetingMode;
+import org.candour.criteria.Facts;
+import org.candour.criteria.Value;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.Ruling;
+import org.candour.framework.Framework;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.AtInstant;
+import org.candour.time.EventTime;
+
+/** An immutable test builder for the meeting journal of one body of the fictional partnership. */
+public record MeetingScenario(BodyFile bodyFile, AtInstant now) {
+
+  /**
+   * Schedules a panel meeting for 11 March 2026 at 2pm. Its agenda has the case of a school-age
+   * child (item "school") and that of a baby (item "baby").
+   */
+  static MeetingScenario ofThePanel() {
+    return of("panel")
+        .by(PeopleFixtures.MANAGER)
+        .records(called("m1", "Wed 11 Mar 2026 14:00"))
+        .by(PeopleFixtures.MANAGER)
+        .records(listed("school"))
+        .by(PeopleFixtures.MANAGER)
+        .records(listed("baby"))
+        .on("Wed 11 Mar 2026 14:00");
+  }
+
+  static MeetingScenario of(String body) {
+    Map<String, BodyFile.CaseSummary> cases =
+        Map.of("school", summary(true), "baby", summary(false), "other", summary(false));
+    BodyFile bodyFile =
+        new BodyFile(
+            body,
+            List.of(),
+            Northshire.FRAMEWORKS,
+            TestDates.CALENDAR,
+            PeopleFixtures.APPOINTMENTS,
+            cases);
+    return new MeetingScenario(bodyFile, at("Mon 9 Mar 2026 9:00"));
+  }
+
+  /**
+   * Starts the journal of a body, or of the duties that belong to no body, under this framework.
+   */
+  static MeetingScenario under(Framework framework, String body) {
+    BodyFile bodyFile =
+        new BodyFile(
+            body,
+            List.of(),
+            new FrameworkHistory(List.of(framework)),
+            TestDates.CALENDAR,
+            PeopleFixtures.APPOINTMENTS,
+            Map.of());
+    return new MeetingScenario(bodyFile, at("Mon 9 Mar 2026 9:00"));
+  }
+
+  private static BodyFile.CaseSummary summary(boolean schoolAge) {
+    return new BodyFile.CaseSummary(
+        new Facts(
+            Map.of("school-age", new Value.YesNo(schoolAge), "died", new Value.YesNo(!schoolAge))),
+        Map.of("r1", 1));
+  }
+
+  public static JournalEvent called(String meeting, String starts) {
+    return new JournalEvent.MeetingCalled(meeting, at(starts), MeetingMode.IN_ROOM);
+  }
+
+  /** Lists this case as an agenda item with the same id. */
+  static JournalEvent listed(String caseId) {
+    return new JournalEvent.ItemListed("m1", caseId, caseId, "r1", "what-next");
+  }
+
+  static JournalEvent.Arrived arrives(PersonId person, AttendanceClass as) {
+    Optional<String> agency =
+        PeopleFixtures.APPOINTMENTS.all().stream()
+            .filter(a -> a.person().equals(person))
+            .map(a -> a.agency())
+            .findFirst();
+    return new JournalEvent.Arrived(
+        "m1", person, agency, Optional.empty(), as, MeetingMode.IN_ROOM);
+  }
+
+  static JournalEvent leaves(PersonId person) {
+    return new JournalEvent.Departed("m1", person);
+  }
+
+  static JournalEvent takesTheChair(PersonId person) {
+    return new JournalEvent.ChairTaken("m1", person);
+  }
+
+  static JournalEvent standsAside(String item, PersonId person) {
+    return new JournalEvent.InterestDeclared("m1", item, person);
+  }
+
+  MeetingScenario on(String time) {
+    return new MeetingScenario(bodyFile, at(time));
+  }
+
+  public By by(PersonId person) {
+    return new By(person);
+  }
+
+  /** Records the arrival of these people as members. */
+  MeetingScenario with(PersonId... people) {
+    MeetingScenario grown = this;
+    for (PersonId person : people) {
+      grown = grown.by(PeopleFixtures.MANAGER).records(arrives(person, AttendanceClass.MEMBER));
+    }
+    return grown;
+  }
+
+  /** The user who acts or reports. */
+  public final class By {
+    private final PersonId person;
+
+    By(PersonId person) {
+      this.person = person;
+    }
+
+    MeetingScenario records(JournalEvent event) {
+      return accepted(ask(EntryBasis.ACT, now, event));
+    }
+
+    public MeetingScenario reports(EventTime happened, JournalEvent event) {
+      return accepted(ask(EntryBasis.REPORT, happened, event));
+    }
+
+    public List<Reason> isRefused(JournalEvent event) {
+      return assertInstanceOf(Ruling.Refused.class, ask(EntryBasis.ACT, now, event)).reasons();
+    }
+
+    public List<Reason> isRefusedToReport(EventTime happened, JournalEvent event) {
+      return assertInstanceOf(Ruling.Refused.class, ask(EntryBasis.REPORT, happened, event))
+          .reasons();
+    }
+
+    private Ruling ask(EntryBasis basis, EventTime happened, JournalEvent event) {
+      Actor actor = new Actor(person, "as appointed");
+      return Engine.validate(
+          bodyFile,
+          new Proposal(List.of(event), happened, now.instant(), actor, basis, Optional.empty()));
+    }
+  }
+
+  private MeetingScenario accepted(Ruling ruling) {
+    if (ruling instanceof Ruling.Refused refused) {
+      throw new AssertionError("refused: " + CaseScenario.messages(refused.reasons()));
+    }
+    List<JournalEntry> longer = new ArrayList<>(bodyFile.journal());
+    longer.addAll(((Ruling.Admitted) ruling).entries());
+    BodyFile grown =
+        new BodyFile(
+            bodyFile.body(),
+            longer,
+            bodyFile.frameworks(),
+            bodyFile.calendar(),
+            bodyFile.appointments(),
+            bodyFile.cases());
+    return new MeetingScenario(grown, now);
+  }
+
+  JournalEntry last() {
+    return bodyFile.journal().get(bodyFile.journal().size() - 1);
+  }
+
+  MeetingStatus status() {
+    return Engine.assess(bodyFile, "m1", now.instant()).orElseThrow();
+  }
+
+  MeetingStatus statusAt(String time) {
+    return Engine.assess(bodyFile, "m1", at(time).instant()).orElseThrow();
+  }
+
+  ItemStanding item(String item) {
+    return status().item(item).orElseThrow();
+  }
+
+  List<PersonId> present() {
+    return status().present().stream().map(a -> a.person()).toList();
+  }
+}

@@ -1,0 +1,275 @@
+package org.candour.engine;
+
+import static org.candour.engine.RuleFixtures.may;
+import static org.candour.engine.RuleFixtures.must;
+import static org.candour.engine.RuleFixtures.mustBe;
+import static org.candour.engine.RuleFixtures.rule;
+import static org.candour.engine.RuleFixtures.yes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.criteria.Criterion;
+import org.candour.form.Field;
+import org.candour.form.FieldKind;
+import org.candour.form.Option;
+import org.candour.form.PathwayQuestion;
+import org.candour.pathway.DeadlineAnchor;
+import org.candour.pathway.Owner;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.pathway.StepGuard;
+import org.candour.pathway.StepGuard.After;
+import org.candour.pathway.TimeLimit;
+import org.candour.pathway.TimeLimitShape;
+import org.candour.pathway.WeightedCriterion;
+import org.candour.rule.Enforcement;
+import org.candour.rule.Rule;
+import org.candour.time.CountingConvention;
+import org.candour.time.Days;
+import org.candour.time.Hours;
+import org.candour.time.Limit;
+import org.candour.time.MinimumGap;
+import org.candour.time.Months;
+import org.candour.time.WorkingDays;
+
+/** Test fixture: the two review types of the fictional partnership. */
+public final class PathwayFixtures {
+  public static final DeadlineAnchor REFERRAL =
+      new DeadlineAnchor.Referral("the referral was received");
+  static final DeadlineAnchor AWARE =
+      new DeadlineAnchor.FactDate("aware", "the council became aware");
+
+  static final Owner MANAGER = new Owner.HolderOf("manager", "the Business Manager");
+  public static final Owner DIRECTOR = new Owner.HolderOf("director", "the Director");
+  static final Owner PANEL = new Owner.OfBody("panel", "the Review Panel");
+
+  static final Field REASONS = RuleFixtures.field("reasons", "Reasons", FieldKind.NARRATIVE);
+  static final Field SUMMARY = RuleFixtures.field("summary", "What happened", FieldKind.NARRATIVE);
+  static final Field CHECKED =
+      RuleFixtures.field("checked", "Every agency was asked", FieldKind.YES_NO);
+  static final Field NOTE = RuleFixtures.field("note", "Note", FieldKind.NARRATIVE);
+
+  private PathwayFixtures() {}
+
+  public static ReviewType rapidReview(int days) {
+    return new ReviewType(
+        "rapid",
+        "Rapid review",
+        "rapid-review",
+        rule("NS-E-01", "A rapid review is for a child."),
+        Optional.of(yes("child", "the person is a child")),
+        tests(),
+        referral(),
+        List.of(
+            notice(),
+            request(),
+            returns(days),
+            police(),
+            DecisionFixtures.whatNext(),
+            DecisionFixtures.scrutiny(),
+            DecisionFixtures.national(),
+            family(),
+            commission(),
+            publish(),
+            DecisionFixtures.method(),
+            records()));
+  }
+
+  /** Copies the review type with different steps. */
+  static ReviewType with(ReviewType type, List<Step> steps) {
+    return new ReviewType(
+        type.id(),
+        type.name(),
+        type.concept(),
+        type.rule(),
+        type.onlyWhen(),
+        type.tests(),
+        type.referral(),
+        steps);
+  }
+
+  private static List<WeightedCriterion> tests() {
+    Criterion any =
+        new Criterion.Any(
+            List.of(yes("died", "the child died"), yes("abuse", "abuse is known or suspected")));
+    return List.of(
+        new WeightedCriterion(
+            rule("NS-E-02", "The child died, or abuse is known or suspected."),
+            "Serious incident",
+            WeightedCriterion.Strength.MUST_MEET,
+            any));
+  }
+
+  private static ReviewType.Referral referral() {
+    return new ReviewType.Referral(
+        rule("NS-F-01", "Any agency may refer."),
+        List.of(),
+        Set.of("child", "died", "abuse", "aware"),
+        List.of(must(SUMMARY, rule("NS-F-02", "A referral says what happened."))),
+        Optional.empty());
+  }
+
+  private static Step notice() {
+    Limit five = new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_0);
+    return duty("notice", "Notify the national panel", "NS-K-01", DIRECTOR, StepGuard.none())
+        .by(within("NS-H-01", five, AWARE))
+        .asking(mustBe(CHECKED, rule("NS-K-02", "Every agency is asked first."), "yes"))
+        .step();
+  }
+
+  private static Step request() {
+    return duty("request", "Ask the agencies", "NS-K-03", MANAGER, StepGuard.none())
+        .by(within("NS-H-02", new Hours(24), REFERRAL))
+        .step();
+  }
+
+  /** Day 1 is the day of receipt, as in a printed timetable. */
+  private static Step returns(int days) {
+    TimeLimit.Extension chair =
+        new TimeLimit.Extension(
+            rule("NS-H-04", "The panel's chair may give more time."),
+            List.of(new Owner.ChairOf("panel", "the chair of the Review Panel")));
+    Limit limit = new WorkingDays(days, CountingConvention.RECEIPT_IS_DAY_1);
+    return duty(
+            "returns",
+            "Return what you hold",
+            "NS-K-04",
+            new Owner.EachInvolvedAgency("each agency involved"),
+            after("request"))
+        .by(extendable(within("NS-H-03", limit, REFERRAL), chair))
+        .answering("return", "nothing-held", "not-involved")
+        .asking(may(NOTE))
+        .step();
+  }
+
+  private static Step police() {
+    return duty(
+            "log",
+            "Send the incident log",
+            "NS-K-05",
+            new Owner.OfAgency("police", "Northshire Police"),
+            StepGuard.none())
+        .by(target("NS-H-05", new Days(3), REFERRAL))
+        .step();
+  }
+
+  private static Step family() {
+    StepGuard died = new StepGuard(Optional.of(yes("died", "the child died")), List.of());
+    return duty("family", "Tell the family", "NS-K-06", DIRECTOR, died)
+        .by(within("NS-H-09", new Days(14), new DeadlineAnchor.FactDate("funeral", "the funeral")))
+        .step();
+  }
+
+  private static Step commission() {
+    StepGuard guard =
+        new StepGuard(
+            Optional.empty(),
+            List.of(new After("what-next", Set.of("review")), new After("national", Set.of())));
+    TimeLimitShape byCase = new TimeLimitShape.SetByCase("The panel sets the day for each review.");
+    TimeLimit.Extension panel =
+        new TimeLimit.Extension(rule("NS-H-11", "The panel sets it."), List.of(PANEL));
+    return duty("commission", "Commission the review", "NS-K-07", DIRECTOR, guard)
+        .by(new TimeLimit(rule("NS-H-10", "The day is set."), byCase, false, Optional.of(panel)))
+        .step();
+  }
+
+  private static Step publish() {
+    DeadlineAnchor commissioned =
+        new DeadlineAnchor.StepMet("commission", "the review was commissioned");
+    return duty("publish", "Publish the report", "NS-K-08", DIRECTOR, after("commission"))
+        .by(
+            new TimeLimit(
+                rule("NS-H-12", "Not sooner than 7 working days after commissioning."),
+                new TimeLimitShape.NotBefore(new MinimumGap(elapsed(7)), commissioned),
+                false,
+                Optional.empty()),
+            target("NS-H-13", new Months(6, false), commissioned))
+        .step();
+  }
+
+  /** All health staff must keep the records; the rule only warns. */
+  private static Step records() {
+    Rule warns = rule("NS-K-09", "Health secures its records first.", Enforcement.WARN);
+    StepGuard guard = after("notice");
+    return new Step.Obligation(
+        "records",
+        "Secure the records",
+        warns,
+        guard,
+        List.of(),
+        new Owner.AgencyTagged("health", "health"),
+        List.<PathwayQuestion>of(),
+        List.<Option>of(),
+        List.of());
+  }
+
+  static ReviewType forumReview() {
+    Step decides =
+        new Step.Decision(
+            "forum-decides",
+            "What the forum decides",
+            rule("NS-I-09", "The forum decides."),
+            StepGuard.none(),
+            List.of(),
+            new Owner.OfBody("forum", "the Learning Forum"),
+            List.of(),
+            List.of(DecisionFixtures.option("review"), DecisionFixtures.option("nothing")),
+            Optional.empty(),
+            true);
+    return new ReviewType(
+        "forum-review",
+        "Forum review",
+        "learning-review",
+        rule("NS-E-09", "A forum review is for anybody."),
+        Optional.empty(),
+        List.of(),
+        new ReviewType.Referral(
+            rule("NS-F-09", "The Director refers."),
+            List.of(DIRECTOR),
+            Set.of(),
+            List.of(),
+            Optional.empty()),
+        List.of(decides));
+  }
+
+  static Limit elapsed(int days) {
+    return new WorkingDays(days, CountingConvention.RECEIPT_IS_DAY_0);
+  }
+
+  static TimeLimit within(String id, Limit limit, DeadlineAnchor anchor) {
+    return new TimeLimit(
+        rule(id, "Within " + limit.words() + "."),
+        new TimeLimitShape.Within(limit, anchor),
+        false,
+        Optional.empty());
+  }
+
+  private static TimeLimit target(String id, Limit limit, DeadlineAnchor anchor) {
+    TimeLimit hard = within(id, limit, anchor);
+    return new TimeLimit(hard.rule(), hard.shape(), true, Optional.empty());
+  }
+
+  private static TimeLimit extendable(TimeLimit limit, TimeLimit.Extension by) {
+    return new TimeLimit(limit.rule(), limit.shape(), limit.target(), Optional.of(by));
+  }
+
+  static StepGuard after(String step) {
+    return new StepGuard(Optional.empty(), List.of(new After(step, Set.of())));
+  }
+
+  public static DutyBuilder duty(
+      String id, String name, String rule, Owner owner, StepGuard guard) {
+    return new DutyBuilder(
+        new Step.Obligation(
+            id,
+            name,
+            rule(rule, name + "."),
+            guard,
+            List.of(),
+            owner,
+            List.of(),
+            List.of(),
+            List.of()));
+  }
+}

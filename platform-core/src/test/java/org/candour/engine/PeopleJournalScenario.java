@@ -1,0 +1,174 @@
+package org.candour.engine;
+
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.day;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.body.Actor;
+import org.candour.body.appointment.Holding;
+import org.candour.body.appointment.HoldsPost;
+import org.candour.criteria.Value;
+import org.candour.engine.people.PeopleFile;
+import org.candour.engine.people.Roster;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.Ruling;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.Appointed;
+import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.journal.JournalEvent.PersonNamed;
+import org.candour.journal.JournalSubject;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.AtInstant;
+import org.candour.time.EventTime;
+
+/**
+ * An immutable test builder for the people journal of the fictional partnership. Each step returns
+ * a new value.
+ */
+record PeopleJournalScenario(
+    PeopleFile peopleFile, AtInstant now, PersonId by, EntryBasis basis, EventTime happened) {
+  static final PersonId ANN = new PersonId("ann");
+  static final PersonId BEN = new PersonId("ben");
+  static final PersonId CAT = new PersonId("cat");
+
+  /** Starts with no people, acting as the service's configuration. */
+  static PeopleJournalScenario founding(String when) {
+    PeopleFile empty =
+        new PeopleFile(
+            JournalSubject.ofPartnership("northshire"),
+            List.of(),
+            new FrameworkHistory(List.of(NominatedGroupFixture.FRAMEWORK)),
+            TestDates.CALENDAR,
+            true);
+    return new PeopleJournalScenario(
+        empty, at(when), new PersonId("operator"), EntryBasis.ACT, at(when));
+  }
+
+  /**
+   * Starts with Ann as the first person and manager, and Ben and Cat known but without
+   * appointments.
+   */
+  static PeopleJournalScenario begun() {
+    return founding("Mon 5 Jan 2026 9:00")
+        .does(named(ANN), post("m1", ANN, "council", "manager"))
+        .by(ANN)
+        .does(named(BEN))
+        .does(named(CAT));
+  }
+
+  PeopleJournalScenario on(String when) {
+    return new PeopleJournalScenario(peopleFile, at(when), by, EntryBasis.ACT, at(when));
+  }
+
+  PeopleJournalScenario reports(String when) {
+    return new PeopleJournalScenario(peopleFile, now, by, EntryBasis.REPORT, TestDates.on(when));
+  }
+
+  PeopleJournalScenario by(PersonId who) {
+    PeopleFile kept =
+        new PeopleFile(
+            peopleFile.subject(),
+            peopleFile.journal(),
+            peopleFile.frameworks(),
+            peopleFile.calendar(),
+            false);
+    return new PeopleJournalScenario(kept, now, who, EntryBasis.ACT, now);
+  }
+
+  Ruling tries(JournalEvent... what) {
+    return Engine.validate(
+        peopleFile,
+        new Proposal(
+            List.of(what), happened, now.instant(), new Actor(by, "x"), basis, Optional.empty()));
+  }
+
+  PeopleJournalScenario does(JournalEvent... what) {
+    Ruling ruling = tries(what);
+    List<JournalEntry> all = new ArrayList<>(peopleFile.journal());
+    all.addAll(assertInstanceOf(Ruling.Admitted.class, ruling, ruling::toString).entries());
+    PeopleFile longer =
+        new PeopleFile(
+            peopleFile.subject(),
+            all,
+            peopleFile.frameworks(),
+            peopleFile.calendar(),
+            peopleFile.founding());
+    return new PeopleJournalScenario(longer, now, by, EntryBasis.ACT, now);
+  }
+
+  List<Reason> reasons(JournalEvent... what) {
+    return assertInstanceOf(Ruling.Refused.class, tries(what)).reasons();
+  }
+
+  List<String> refused(JournalEvent... what) {
+    return reasons(what).stream().map(Reason::says).toList();
+  }
+
+  JournalEntry last() {
+    return peopleFile.journal().get(peopleFile.journal().size() - 1);
+  }
+
+  Roster roster() {
+    return Engine.roster(peopleFile.journal(), Instant.MAX);
+  }
+
+  boolean hasRole(PersonId who, Holding what, String when) {
+    Instant moment = at(when).instant();
+    return roster().appointments().at(moment).heldBy(who, at(when).day()).stream()
+        .anyMatch(a -> a.holding().equals(what));
+  }
+
+  static JournalEvent named(PersonId who) {
+    return new PersonNamed(
+        who,
+        Map.of(PersonNamed.NAME, new Value.Text(who.value().toUpperCase(java.util.Locale.ROOT))));
+  }
+
+  static Appointed post(String id, PersonId who, String agency, String post) {
+    return appointed(id, who, agency, new HoldsPost(post), "Mon 5 Jan 2026", Map.of());
+  }
+
+  /** Appoints the lay member, with a declaration of no interest. */
+  static Appointed lay(String id, PersonId who, String from) {
+    return appointed(
+        id,
+        who,
+        "council",
+        NominatedGroupFixture.LAY,
+        from,
+        Map.of(NominatedGroupFixture.INTEREST, new Value.YesNo(false)));
+  }
+
+  static Appointed appointed(
+      String id,
+      PersonId who,
+      String agency,
+      Holding what,
+      String from,
+      Map<String, Value> declared) {
+    return new Appointed(id, who, agency, what, day(from), Optional.empty(), declared);
+  }
+
+  static AppointmentEnded ends(String id, String last) {
+    return new AppointmentEnded(id, day(last), false, AppointmentEnded.Because.TERM_OVER, Map.of());
+  }
+
+  AppointmentEnded endsNow(String id) {
+    return new AppointmentEnded(id, now.day(), true, AppointmentEnded.Because.LEFT, Map.of());
+  }
+
+  static JournalEvent withdrawn(long place) {
+    return new Corrected(
+        place, Corrected.WITHDRAWN, Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)));
+  }
+}

@@ -1,0 +1,361 @@
+package org.candour.engine;
+
+import static org.candour.engine.CaseScenario.answers;
+import static org.candour.engine.CaseScenario.decides;
+import static org.candour.engine.CaseScenario.done;
+import static org.candour.engine.CaseScenario.fact;
+import static org.candour.engine.CaseScenario.fullPanel;
+import static org.candour.engine.CaseScenario.no;
+import static org.candour.engine.CaseScenario.notified;
+import static org.candour.engine.CaseScenario.opened;
+import static org.candour.engine.CaseScenario.returns;
+import static org.candour.engine.CaseScenario.yes;
+import static org.candour.engine.TestDates.on;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.JournalEvent;
+import org.candour.rule.Reason;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Permissions depend on the user's roles on that day")
+class PermissionsByRoleTest {
+  private final CaseScenario story = CaseScenario.referred();
+
+  private CaseScenario told() {
+    return story.by(PeopleFixtures.DIRECTOR).does(notified(yes()));
+  }
+
+  @Nested
+  class A_duty {
+    @Test
+    void of_a_post_is_done_only_by_its_holder() {
+      List<Reason> refused = story.by(PeopleFixtures.CLERK).isRefused(notified(yes()));
+
+      assertEquals(
+          List.of("Only the Director can do this: “Notify the national panel”."),
+          CaseScenario.messages(refused));
+      assertEquals(Reason.Kind.AUTHORITY, refused.get(0).kind());
+      assertEquals(
+          Optional.of(
+              "Ask the Director, or ask the business unit to record it if it has already"
+                  + " happened."),
+          refused.get(0).remedy());
+      assertTrue(story.by(PeopleFixtures.DIRECTOR).does(notified(yes())).last().effective());
+    }
+
+    @Test
+    void of_an_agency_is_done_by_anybody_who_works_for_it() {
+      assertEquals(1, story.by(PeopleFixtures.CLERK).isRefused(done("log")).size());
+      assertTrue(story.by(PeopleFixtures.OFFICER).does(done("log")).last().effective());
+    }
+
+    @Test
+    void of_agencies_of_a_kind_is_done_by_anybody_who_works_for_one_of_them() {
+      assertEquals(1, told().by(PeopleFixtures.OFFICER).isRefused(done("records")).size());
+      assertTrue(told().by(PeopleFixtures.CLERK).does(done("records")).last().effective());
+    }
+
+    @Test
+    void is_no_longer_done_by_who_held_the_post_before() {
+      assertEquals(1, told().by(PeopleFixtures.FORMER_NURSE).isRefused(done("records")).size());
+    }
+  }
+
+  @Nested
+  class The_business_unit {
+    @Test
+    void is_defined_by_todays_version_whatever_date_is_given() {
+      FrameworkHistory handedOver =
+          new FrameworkHistory(
+              List.of(
+                  Northshire.runBy("director", 1, "Thu 1 Jan 2026"),
+                  Northshire.runBy("manager", 2, "Mon 2 Mar 2026")));
+      CaseScenario begun =
+          CaseScenario.referred(CaseScenario.of(handedOver, "Mon 2 Mar 2026 9:00"), false);
+      JournalEvent given =
+          new JournalEvent.AccessGiven(
+              PeopleFixtures.CLERK, TestDates.day("Fri 3 Apr 2026"), Map.of());
+      assertEquals(
+          List.of(),
+          begun.by(PeopleFixtures.MANAGER).isRefused(given).stream()
+              .filter(r -> r.kind() == Reason.Kind.AUTHORITY)
+              .toList());
+      for (String day : List.of("Fri 27 Feb 2026", "Mon 2 Mar 2026")) {
+        assertTrue(
+            begun.by(PeopleFixtures.DIRECTOR).isRefusedToReport(TestDates.on(day), given).stream()
+                .anyMatch(r -> r.kind() == Reason.Kind.AUTHORITY),
+            day);
+        assertTrue(
+            begun
+                .by(PeopleFixtures.DIRECTOR)
+                .isRefusedToReport(
+                    TestDates.on(day), CaseScenario.corrects(1, "abuse", CaseScenario.no()))
+                .stream()
+                .anyMatch(r -> r.kind() == Reason.Kind.AUTHORITY),
+            day);
+      }
+    }
+
+    @Test
+    void may_report_what_others_did() {
+      assertTrue(
+          story
+              .on("Tue 3 Mar 2026 9:00")
+              .by(PeopleFixtures.MANAGER)
+              .reports(on("Mon 2 Mar 2026"), notified(yes()))
+              .last()
+              .effective());
+    }
+
+    @Test
+    void may_not_act_for_them() {
+      List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(notified(yes()));
+
+      assertEquals(
+          Optional.of("If they have done it, say that it has already happened, and give the date."),
+          refused.get(0).remedy());
+    }
+
+    @Test
+    void may_report_an_agencys_answer_and_not_give_it() {
+      CaseScenario asked = CaseScenario.referred().asked();
+
+      assertEquals(
+          List.of("Only Northshire Police can do this: “Return what you hold”."),
+          CaseScenario.messages(asked.by(PeopleFixtures.MANAGER).isRefused(returns("police"))));
+      assertTrue(
+          asked
+              .by(PeopleFixtures.MANAGER)
+              .reports(on("Mon 2 Mar 2026"), returns("police"))
+              .last()
+              .effective());
+    }
+
+    @Test
+    void records_the_answer_of_an_external_party() {
+      CaseScenario agreed =
+          CaseScenario.referred()
+              .decided("review")
+              .by(PeopleFixtures.SCRUTINEER)
+              .does(answers("scrutiny", "agree"));
+
+      assertEquals(
+          1, agreed.by(PeopleFixtures.DIRECTOR).isRefused(answers("national", "accepted")).size());
+      assertTrue(
+          agreed
+              .by(PeopleFixtures.MANAGER)
+              .does(answers("national", "accepted"))
+              .last()
+              .effective());
+    }
+
+    @Test
+    void alone_names_the_agencies_that_are_asked() {
+      assertEquals(
+          List.of("The business unit names the agencies that are asked."),
+          CaseScenario.messages(
+              story
+                  .by(PeopleFixtures.DIRECTOR)
+                  .isRefused(new JournalEvent.AgenciesNamed("r1", Set.of("police")))));
+    }
+  }
+
+  @Nested
+  class A_decision {
+    @Test
+    void of_a_body_is_recorded_by_a_member_who_was_there() {
+      CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
+
+      assertEquals(
+          List.of(
+              "A decision of the Review Panel is recorded by the business unit or by a member who"
+                  + " was there."),
+          CaseScenario.messages(
+              ready.by(PeopleFixtures.SERGEANT).isRefused(decides("review", fullPanel()))));
+      assertFalse(
+          ready.by(PeopleFixtures.NURSE).does(decides("review", fullPanel())).last().effective());
+      assertTrue(
+          ready
+              .by(PeopleFixtures.DIRECTOR)
+              .does(decides("review", fullPanel()))
+              .last()
+              .effective());
+    }
+
+    @Test
+    void of_a_body_requires_a_meeting() {
+      CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
+
+      assertEquals(
+          List.of("“What happens next” is decided by the Review Panel at a meeting."),
+          CaseScenario.messages(
+              ready
+                  .by(PeopleFixtures.MANAGER)
+                  .isRefused(decides("review", Optional.empty(), Optional.empty()))));
+    }
+
+    @Test
+    void of_one_body_is_not_taken_by_another() {
+      CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
+      var forum =
+          CaseScenario.sitting("forum", fullPanel().present(), org.candour.quorum.vote.Ballot.AYE);
+
+      assertTrue(
+          CaseScenario.messages(
+                  ready.by(PeopleFixtures.MANAGER).isRefused(decides("review", forum)))
+              .contains(
+                  "This meeting is not one of the Review Panel, which decides “What happens"
+                      + " next”."));
+    }
+
+    @Test
+    void of_the_chair_is_taken_by_the_chair_for_that_case() {
+      JournalEvent method =
+          new JournalEvent.DecisionMade(
+              "r1", "method", "workshop", Map.of(), Optional.empty(), Optional.empty());
+
+      assertEquals(1, story.by(PeopleFixtures.INSPECTOR).isRefused(method).size());
+      assertTrue(story.by(PeopleFixtures.DIRECTOR).does(method).last().effective());
+
+      CaseScenario death = CaseScenario.referredAfterADeath();
+      assertEquals(1, death.by(PeopleFixtures.DIRECTOR).isRefused(method).size());
+      assertTrue(death.by(PeopleFixtures.INSPECTOR).does(method).last().effective());
+    }
+  }
+
+  @Nested
+  class A_referral {
+    private final CaseScenario blank = CaseScenario.blank("Mon 2 Mar 2026 9:00");
+
+    @Test
+    void comes_from_an_agency_of_the_partnership() {
+      List<String> says =
+          CaseScenario.messages(
+              blank
+                  .by(PeopleFixtures.STRANGER)
+                  .isRefused(new JournalEvent.CaseOpened("NS-1"), opened("rapid", "police")));
+
+      assertTrue(says.contains("You hold no post or seat in this partnership."));
+      assertTrue(
+          says.contains("A referral for “Rapid review” comes from an agency of this partnership."));
+    }
+
+    @Test
+    void is_made_for_ones_own_agency() {
+      CaseScenario child =
+          blank
+              .by(PeopleFixtures.CLERK)
+              .does(new JournalEvent.CaseOpened("NS-1"), fact("child", yes()));
+
+      assertEquals(
+          List.of(
+              "You can refer only for an agency that you act for, and you hold nothing for"
+                  + " Northshire Police."),
+          CaseScenario.messages(
+              child.by(PeopleFixtures.CLERK).isRefused(opened("rapid", "police"))));
+      assertTrue(child.by(PeopleFixtures.CLERK).does(opened("rapid", "icb")).last().effective());
+    }
+
+    @Test
+    void is_taken_in_by_the_business_unit_for_any_agency() {
+      assertTrue(
+          blank
+              .by(PeopleFixtures.MANAGER)
+              .does(
+                  new JournalEvent.CaseOpened("NS-1"),
+                  fact("child", yes()),
+                  opened("rapid", "police"))
+              .last()
+              .effective());
+    }
+
+    @Test
+    void is_made_by_those_the_framework_names() {
+      List<Reason> refused =
+          story
+              .by(PeopleFixtures.CLERK)
+              .isRefused(new JournalEvent.ReviewOpened("r2", "forum-review", "icb", Map.of()));
+
+      assertEquals(
+          List.of("A referral for “Forum review” comes from the Director."),
+          CaseScenario.messages(refused));
+      assertTrue(
+          story
+              .by(PeopleFixtures.DIRECTOR)
+              .does(new JournalEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
+              .last()
+              .effective());
+    }
+
+    @Test
+    void of_a_case_it_is_not_for_is_refused_and_says_why() {
+      assertEquals(
+          List.of(
+              "“Rapid review” is not for this case, because this is not so: the person is a"
+                  + " child."),
+          CaseScenario.messages(
+              blank
+                  .by(PeopleFixtures.CLERK)
+                  .isRefused(
+                      new JournalEvent.CaseOpened("NS-1"),
+                      fact("child", no()),
+                      opened("rapid", "icb"))));
+    }
+
+    @Test
+    void names_a_known_type_and_a_known_agency() {
+      assertEquals(
+          List.of("This framework has no type of review called “rapids”. Did you mean “rapid”?"),
+          CaseScenario.messages(story.by(PeopleFixtures.CLERK).isRefused(opened("rapids", "icb"))));
+      assertTrue(
+          CaseScenario.messages(
+                  story.by(PeopleFixtures.MANAGER).isRefused(opened("rapid", "polcie")))
+              .contains("This framework has no agency called “polcie”. Did you mean “police”?"));
+    }
+
+    @Test
+    void answers_what_the_framework_asks() {
+      assertEquals(
+          List.of("“What happened” has no answer."),
+          CaseScenario.messages(
+              blank
+                  .by(PeopleFixtures.CLERK)
+                  .isRefused(
+                      new JournalEvent.CaseOpened("NS-1"),
+                      fact("child", yes()),
+                      new JournalEvent.ReviewOpened("r1", "rapid", "icb", Map.of()))));
+    }
+
+    @Test
+    void opens_a_review_once_and_a_case_once() {
+      assertEquals(
+          List.of("This case already has that review."),
+          CaseScenario.messages(
+              story.by(PeopleFixtures.OFFICER).isRefused(opened("rapid", "police"))));
+      assertEquals(
+          List.of("This case has been opened already."),
+          CaseScenario.messages(
+              story.by(PeopleFixtures.OFFICER).isRefused(new JournalEvent.CaseOpened("NS-2"))));
+    }
+  }
+
+  @Nested
+  class A_user_without_a_role {
+    @Test
+    void cannot_even_record_a_fact() {
+      assertEquals(
+          List.of("You hold no post or seat in this partnership."),
+          CaseScenario.messages(story.by(PeopleFixtures.STRANGER).isRefused(fact("died", no()))));
+      assertEquals(1, story.by(PeopleFixtures.FORMER_NURSE).isRefused(fact("died", no())).size());
+    }
+  }
+}

@@ -1,0 +1,287 @@
+package org.candour.engine;
+
+import static org.candour.engine.RuleFixtures.rule;
+import static org.candour.engine.TestDates.at;
+import static org.candour.engine.TestDates.day;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.body.frequency.ExpectedOccurrence;
+import org.candour.body.frequency.FixedInterval;
+import org.candour.criteria.Value;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.DutyHistory;
+import org.candour.engine.meetings.RecurringObligation;
+import org.candour.framework.Framework;
+import org.candour.journal.EntryFlag;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.Owner;
+import org.candour.pathway.RecurringDuty;
+import org.candour.time.Months;
+import org.candour.time.Recurrence;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A duty outside any one review")
+public class RecurringDutyCompletionTest {
+  private static final Framework FRAMEWORK =
+      Northshire.withRecurringDuties(
+          Northshire.FIRST,
+          duty("audit", "Decisions audited", Optional.of("panel")),
+          duty("exercise", "Scrutiny exercise", Optional.empty()));
+
+  private final MeetingScenario panel = MeetingScenario.under(FRAMEWORK, "panel");
+  private final MeetingScenario none = MeetingScenario.under(FRAMEWORK, BodyFile.NO_BODY);
+
+  /** Due two months after it was last done, and first by the end of February 2026. */
+  public static RecurringDuty duty(String id, String name, Optional<String> body) {
+    return new RecurringDuty(
+        id,
+        name,
+        rule("NS-Q-01", "The scrutineer looks at it every two months."),
+        new Owner.HolderOf("scrutineer", "Independent Scrutineer"),
+        List.of(),
+        List.of(new FixedInterval(new Recurrence(new Months(2, false), true))),
+        Optional.empty(),
+        body);
+  }
+
+  private static JournalEvent done(String duty) {
+    return new JournalEvent.DutyDone(duty, Map.of());
+  }
+
+  private static List<String> statuses(MeetingScenario in) {
+    return Engine.duties(
+            FRAMEWORK,
+            DutyHistory.in(in.bodyFile().body(), in.bodyFile().journal(), in.now().day()),
+            in.now().day(),
+            TestDates.CALENDAR)
+        .stream()
+        .filter(r -> r.id().equals("audit"))
+        .map(RecurringObligation::expected)
+        .map(e -> e.state() + " " + e.by())
+        .toList();
+  }
+
+  private static JournalEvent withdrawn(long place) {
+    return new JournalEvent.Corrected(place, JournalEvent.Corrected.WITHDRAWN, Map.of());
+  }
+
+  @Nested
+  class Is_done {
+    @Test
+    void by_its_owner_and_is_due_again_from_then() {
+      assertEquals(List.of("OVERDUE 2026-03-01"), statuses(panel));
+
+      MeetingScenario after = panel.by(PeopleFixtures.SCRUTINEER).records(done("audit"));
+
+      assertEquals(List.of("OPEN 2026-05-09"), statuses(after));
+    }
+
+    @Test
+    void late_with_a_flag_if_it_was_overdue() {
+      MeetingScenario after = panel.by(PeopleFixtures.SCRUTINEER).records(done("audit"));
+      assertEquals(
+          List.of(EntryFlag.Kind.LATE),
+          after.bodyFile().journal().get(0).verdict().marks().stream()
+              .map(EntryFlag::kind)
+              .toList());
+
+      MeetingScenario again =
+          after.on("Mon 4 May 2026 9:00").by(PeopleFixtures.SCRUTINEER).records(done("audit"));
+      assertEquals(List.of(), again.bodyFile().journal().get(1).verdict().marks());
+    }
+
+    @Test
+    void as_the_business_unit_reports_it() {
+      MeetingScenario after =
+          panel.by(PeopleFixtures.MANAGER).reports(at("Fri 27 Feb 2026 9:00"), done("audit"));
+      assertEquals(List.of("OPEN 2026-04-27"), statuses(after));
+    }
+
+    @Test
+    void when_it_belongs_to_no_body() {
+      assertEquals(
+          1,
+          none.by(PeopleFixtures.SCRUTINEER).records(done("exercise")).bodyFile().journal().size());
+    }
+  }
+
+  @Nested
+  class Is_refused {
+    @Test
+    void to_a_user_who_does_not_own_it() {
+      assertEquals(
+          Optional.of("NS-Q-01"),
+          panel
+              .by(PeopleFixtures.DIRECTOR)
+              .isRefused(done("audit"))
+              .get(0)
+              .rule()
+              .map(rule -> rule.id().value()));
+    }
+
+    @Test
+    void to_the_business_unit_as_an_act_of_its_own() {
+      assertTrue(
+          panel
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(done("audit"))
+              .get(0)
+              .remedy()
+              .orElse("")
+              .contains("record it as a report"));
+    }
+
+    @Test
+    void twice_on_one_day() {
+      MeetingScenario after = panel.by(PeopleFixtures.SCRUTINEER).records(done("audit"));
+      assertEquals(
+          List.of("“Decisions audited” has already been recorded for 9 March 2026."),
+          CaseScenario.messages(after.by(PeopleFixtures.SCRUTINEER).isRefused(done("audit"))));
+    }
+
+    @Test
+    void in_a_journal_it_does_not_belong_to() {
+      assertEquals(1, panel.by(PeopleFixtures.SCRUTINEER).isRefused(done("exercise")).size());
+      assertEquals(1, none.by(PeopleFixtures.SCRUTINEER).isRefused(done("audit")).size());
+      assertEquals(1, panel.by(PeopleFixtures.SCRUTINEER).isRefused(done("nothing")).size());
+    }
+
+    @Test
+    void with_a_note_longer_than_the_narrative_limit() {
+      JournalEvent much =
+          new JournalEvent.DutyDone(
+              "audit", Map.of(JournalEvent.DutyDone.NOTE, new Value.Text("x".repeat(20_001))));
+      assertEquals(
+          Optional.of("note"), panel.by(PeopleFixtures.SCRUTINEER).isRefused(much).get(0).field());
+    }
+
+    @Test
+    void in_the_journal_of_no_body_when_it_is_something_else() {
+      assertEquals(
+          List.of("This partnership's framework has no such body."),
+          CaseScenario.messages(
+              none.by(PeopleFixtures.MANAGER)
+                  .isRefused(MeetingScenario.called("m1", "Wed 11 Mar 2026 14:00"))));
+      assertEquals(
+          List.of("There is no such entry."),
+          CaseScenario.messages(none.by(PeopleFixtures.MANAGER).isRefused(withdrawn(1))));
+    }
+  }
+
+  @Nested
+  class Is_withdrawn {
+    private final MeetingScenario recorded =
+        panel.by(PeopleFixtures.SCRUTINEER).records(done("audit"));
+
+    @Test
+    void by_the_user_who_recorded_it_and_is_owed_again() {
+      assertEquals(
+          List.of("OVERDUE 2026-03-01"),
+          statuses(recorded.by(PeopleFixtures.SCRUTINEER).records(withdrawn(1))));
+      assertEquals(
+          List.of("OVERDUE 2026-03-01"),
+          statuses(recorded.by(PeopleFixtures.MANAGER).records(withdrawn(1))));
+    }
+
+    @Test
+    void by_no_other_user_and_only_once() {
+      assertEquals(1, recorded.by(PeopleFixtures.DIRECTOR).isRefused(withdrawn(1)).size());
+      MeetingScenario back = recorded.by(PeopleFixtures.SCRUTINEER).records(withdrawn(1));
+      assertEquals(
+          List.of("That entry has been withdrawn already."),
+          CaseScenario.messages(back.by(PeopleFixtures.SCRUTINEER).isRefused(withdrawn(1))));
+    }
+
+    @Test
+    void whole_and_not_in_part() {
+      assertEquals(
+          Optional.of("field"),
+          recorded
+              .by(PeopleFixtures.SCRUTINEER)
+              .isRefused(
+                  new JournalEvent.Corrected(
+                      1,
+                      JournalEvent.Corrected.HAPPENED,
+                      Map.of(
+                          JournalEvent.Corrected.HAPPENED,
+                          new Value.Moment(at("Sun 8 Mar 2026 9:00")))))
+              .get(0)
+              .field());
+    }
+  }
+
+  @Test
+  void counts_the_meetings_recorded_in_the_journal_of_its_body() {
+    MeetingScenario met =
+        panel
+            .by(PeopleFixtures.MANAGER)
+            .records(MeetingScenario.called("m1", "Wed 11 Mar 2026 14:00"));
+    assertEquals(List.of(day("Wed 11 Mar 2026")), meetings(met, "Wed 11 Mar 2026"));
+    assertEquals(List.of(), meetings(met, "Thu 12 Mar 2026"), "nobody came");
+    MeetingScenario attended = met.on("Wed 11 Mar 2026 14:00").with(PeopleFixtures.INSPECTOR);
+    assertEquals(List.of(day("Wed 11 Mar 2026")), meetings(attended, "Thu 12 Mar 2026"));
+  }
+
+  private static List<LocalDate> meetings(MeetingScenario in, String today) {
+    return DutyHistory.in("panel", in.bodyFile().journal(), day(today))
+        .meetings()
+        .getOrDefault("panel", List.of())
+        .stream()
+        .map(held -> held.day())
+        .toList();
+  }
+
+  @Test
+  void counts_from_the_day_on_which_the_record_begins_where_nothing_before_it_is_known() {
+    DutyHistory opened = DutyHistory.none().beginning(day("Thu 5 Mar 2026"));
+    assertEquals(
+        List.of("OPEN 2026-05-05"),
+        Engine.duties(FRAMEWORK, opened, day("Mon 9 Mar 2026"), TestDates.CALENDAR).stream()
+            .filter(r -> r.id().equals("audit"))
+            .map(r -> r.expected().state() + " " + r.expected().by())
+            .toList());
+  }
+
+  @Test
+  void is_not_missed_before_the_record_begins() {
+    Framework monthly =
+        Northshire.withRecurringDuties(
+            Northshire.FIRST,
+            new RecurringDuty(
+                "monthly",
+                "Monthly",
+                rule("NS-Q-02", "Every month."),
+                PathwayFixtures.MANAGER,
+                List.of(),
+                List.of(new FixedInterval(new Recurrence(new Months(1, false), false))),
+                Optional.empty(),
+                Optional.empty()));
+    assertEquals(
+        List.of("2026-03-01"),
+        missed(monthly, DutyHistory.none().beginning(day("Thu 5 Feb 2026"))));
+    assertEquals(List.of("2026-02-01", "2026-03-01"), missed(monthly, DutyHistory.none()));
+  }
+
+  private static List<String> missed(Framework framework, DutyHistory practice) {
+    return Engine.duties(framework, practice, day("Mon 9 Mar 2026"), TestDates.CALENDAR).stream()
+        .map(RecurringObligation::expected)
+        .filter(e -> e.state() == ExpectedOccurrence.State.MISSED)
+        .map(e -> e.by().toString())
+        .toList();
+  }
+
+  @Test
+  void describes_whether_it_is_met() {
+    assertTrue(
+        Engine.duties(FRAMEWORK, DutyHistory.none(), day("Mon 2 Feb 2026"), TestDates.CALENDAR)
+            .stream()
+            .allMatch(r -> r.expected().state() == ExpectedOccurrence.State.OPEN));
+  }
+}

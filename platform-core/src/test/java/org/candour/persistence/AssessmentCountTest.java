@@ -1,0 +1,32 @@
+package org.candour.persistence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.candour.casework.cases.CaseService;
+import org.candour.casework.command.CommandOptions;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Counts assessments. The browser tests count transactions, on the running service. */
+@OnDatabase
+@DisplayName("To record a step and show the case again")
+class AssessmentCountTest {
+  @Test
+  void it_is_assessed_four_times(TestStore db) {
+    RequestedReturnsFixture asked = RequestedReturnsFixture.referred(db);
+    CaseService cases = asked.casework().cases();
+    int made =
+        AssessmentCounter.during(
+            () -> {
+              CommandOptions seen = CommandOptions.now().withVersionTag(asked.seen().tag());
+              RequestedReturnsFixture.done(asked.does("ann", RequestedReturnsFixture.ASK, seen));
+              assertTrue(
+                  cases
+                      .verified(RequestedReturnsFixture.who(db, "ann"), asked.reference())
+                      .orElseThrow()
+                      .holds());
+            });
+    assertEquals(4, made);
+  }
+}

@@ -1,0 +1,284 @@
+package org.candour.persistence;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.casework.journal.RefusalEntry;
+import org.candour.casework.record.TreeHeadSigner;
+import org.candour.casework.store.CaseRow;
+import org.candour.casework.store.RefusalRow;
+import org.candour.casework.store.StoredCalendar;
+import org.candour.casework.store.StoredEntry;
+import org.candour.casework.store.StoredFramework;
+import org.candour.casework.store.StoredValue;
+import org.candour.journal.HashChain;
+import org.candour.persistence.sql.Sql;
+import org.candour.persistence.sql.SqlFailureException;
+import org.candour.proof.ByteString;
+import org.candour.proof.SigningKey;
+import org.candour.proof.TreeHeadDirectory;
+import org.candour.proof.VerificationReport;
+import org.candour.tenancy.PartnershipId;
+
+/**
+ * Test fixture: a partnership with an intact audit trail, made up of cases, personal values, signed
+ * tree heads and their external copy. Tests tamper with it as an administrator who has dropped the
+ * triggers.
+ */
+final class AuditTrailFixture {
+  static final Instant BEGAN = TestStore.NOW;
+
+  private final TestStore db;
+  final PartnershipId p;
+  final TreeHeadDirectory folder;
+  SigningKey key = SigningKey.generate();
+  private Instant now = BEGAN;
+  private final Map<String, ByteString> heads = new HashMap<>();
+  private final Map<String, Long> places = new HashMap<>();
+
+  private AuditTrailFixture(TestStore db) {
+    this.db = db;
+    this.p = new PartnershipId("ledger-" + db.here().value());
+    this.folder = new TreeHeadDirectory(externalHeadsDirectory());
+  }
+
+  private static Path externalHeadsDirectory() {
+    try {
+      return Files.createTempDirectory(Files.createDirectories(Path.of("target")), "heads-");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Creates two cases, the first with four entries, all covered by two signed tree heads. */
+  static AuditTrailFixture on(TestStore db) {
+    AuditTrailFixture ledger = new AuditTrailFixture(db);
+    ledger.open();
+    String first = ledger.openCase();
+    ledger.facts(first, "Alex");
+    ledger.facts(first, "Sam");
+    ledger.signHead();
+    ledger.facts(first, "Kim");
+    ledger.openCase();
+    ledger.signHead();
+    return ledger;
+  }
+
+  private void open() {
+    ByteString text = ByteString.utf8("name: " + p);
+    db.run(
+        tx -> {
+          tx.partnerships().open(p, "Ledger", BEGAN);
+          tx.partnerships()
+              .publish(
+                  p, new StoredFramework(1, LocalDate.of(2026, 1, 1), text, text.sha256(), BEGAN));
+          tx.partnerships().saveCalendar(p, new StoredCalendar(1, BEGAN, ByteString.utf8("")));
+        });
+  }
+
+  void later(Duration by) {
+    now = now.plus(by);
+  }
+
+  TreeHeadSigner signing() {
+    return new TreeHeadSigner(db.store(), key, folder, InstantSource.fixed(now));
+  }
+
+  /** Advances the clock by five minutes and signs a tree head. */
+  TreeHeadSigner.SigningResult signHead() {
+    later(Duration.ofMinutes(5));
+    return signing().signIfChanged(p);
+  }
+
+  String openCase() {
+    String id = TestStore.id();
+    db.run(
+        tx -> {
+          String reference = "L-2026-%04d".formatted(tx.cases().nextReference(p, 2026));
+          tx.journals()
+              .append(
+                  p,
+                  entry(id, "{\"kind\":\"case-opened\",\"reference\":\"" + reference + "\"}"),
+                  List.of());
+          tx.cases()
+              .open(
+                  p,
+                  new CaseRow(
+                      id,
+                      reference,
+                      now,
+                      "rapid",
+                      "open",
+                      Optional.empty(),
+                      now,
+                      ByteString.utf8(""),
+                      "one"));
+        });
+    return id;
+  }
+
+  /** Appends an entry with one personal value and returns the value's id. */
+  String facts(String id, String name) {
+    ByteString salt = ByteString.utf8("0123456789abcdef");
+    ByteString content = ByteString.utf8("{\"is\":\"text\",\"text\":\"" + name + "\"}");
+    String value = TestStore.id();
+    String commitment = ByteString.of(HashChain.commitment(salt.array(), content.array())).hex();
+    StoredEntry entry =
+        entry(
+            id,
+            "{\"kind\":\"facts-recorded\",\"answers\":{\"name\":{\"is\":\"personal\",\"id\":\""
+                + value
+                + "\",\"commitment\":\""
+                + commitment
+                + "\"}}}");
+    db.run(
+        tx ->
+            tx.journals()
+                .append(
+                    p, entry, List.of(StoredValue.of(value, id, entry.place(), salt, content))));
+    return value;
+  }
+
+  /** Records that this rule refused a command from Sam. */
+  void refuse(String rule) {
+    RefusalRow refusal =
+        new RefusalRow(TestStore.SAM, now, "Decide", Optional.empty(), List.of(rule), false);
+    db.run(
+        tx ->
+            tx.journals()
+                .append(
+                    p,
+                    RefusalEntry.next(
+                        p,
+                        tx.journals().newest(p, RefusalEntry.SUBJECT, 1, 0).stream().findFirst(),
+                        tx.partnerships().newest(p).orElseThrow(),
+                        refusal,
+                        now),
+                    List.of()));
+  }
+
+  StoredEntry entry(String id, String what) {
+    long place = places.merge(id, 1L, Long::sum);
+    ByteString previous = heads.getOrDefault(id, ByteString.of(HashChain.start()));
+    StoredEntry entry = entry(id, place, previous, what);
+    heads.put(id, entry.hash());
+    return entry;
+  }
+
+  StoredEntry entry(String id, long place, ByteString previous, String what) {
+    ByteString content =
+        ByteString.utf8(
+            "{\"stamp\":{\"happened\":\""
+                + now
+                + "\",\"recorded\":\""
+                + now
+                + "\",\"by\":{\"person\":\"sam\"},\"framework\":1,\"calendar\":1},\"what\":"
+                + what
+                + ",\"verdict\":{\"criteria\":{},\"marks\":[]}}");
+    String kind = what.substring(9, what.indexOf('"', 9));
+    return new StoredEntry(
+        id,
+        "case",
+        place,
+        kind,
+        1,
+        now,
+        Optional.empty(),
+        now,
+        TestStore.SAM,
+        1,
+        1,
+        content,
+        previous,
+        ByteString.of(HashChain.next(previous.array(), p.value(), id, place, 1, content.array())));
+  }
+
+  List<StoredEntry> entries(String id) {
+    return db.get(tx -> tx.journals().of(p, id));
+  }
+
+  /** Returns the cases, oldest first. */
+  List<String> cases() {
+    return db.store()
+        .withSql(
+            sql ->
+                sql.query(
+                    "select id from review_case where partnership = ? order by id",
+                    row -> row.getString(1),
+                    List.of(p.value())));
+  }
+
+  String first() {
+    return cases().get(0);
+  }
+
+  /** Runs the verification command as the runtime user. */
+  VerificationReport check() {
+    return check(folder);
+  }
+
+  VerificationReport check(TreeHeadDirectory heads) {
+    try (Connection runtime = db.server().asRuntimeUser()) {
+      runtime.setAutoCommit(false);
+      return AuditTrailCheckCommand.check(new Sql(runtime), p, heads);
+    } catch (SQLException e) {
+      throw new SqlFailureException(e);
+    }
+  }
+
+  /**
+   * Executes the statements as an administrator, with triggers and foreign keys disabled, then
+   * restores the triggers.
+   */
+  void tamper(String... statements) {
+    try (Connection owner = db.server().asOwner();
+        Statement statement = owner.createStatement()) {
+      Map<String, String> triggers = triggers(owner);
+      statement.execute("set foreign_key_checks = 0");
+      for (String name : triggers.keySet()) {
+        statement.execute("drop trigger " + name);
+      }
+      try {
+        for (String statementText : statements) {
+          statement.execute(statementText.replace(":p", "partnership = '" + p + "'"));
+        }
+      } finally {
+        for (String trigger : triggers.values()) {
+          statement.execute(trigger);
+        }
+      }
+    } catch (SQLException e) {
+      throw new SqlFailureException(e);
+    }
+  }
+
+  private static Map<String, String> triggers(Connection owner) {
+    Sql sql = new Sql(owner);
+    List<String> names =
+        sql.query(
+            "select trigger_name from information_schema.triggers where trigger_schema ="
+                + " database()",
+            row -> row.getString(1),
+            List.of());
+    Map<String, String> triggers = new HashMap<>();
+    for (String name : new ArrayList<>(names)) {
+      triggers.put(
+          name,
+          sql.query("show create trigger " + name, row -> row.getString(3), List.of()).get(0));
+    }
+    return triggers;
+  }
+}

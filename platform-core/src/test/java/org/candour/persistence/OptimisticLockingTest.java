@@ -1,0 +1,64 @@
+package org.candour.persistence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.Outcome;
+import org.candour.criteria.Value;
+import org.candour.journal.EntryBasis;
+import org.candour.time.AtInstant;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Two people who saw the same case")
+class OptimisticLockingTest {
+  private static final Command.OnCase RAISED =
+      new Command.RaiseDisagreement("review-1", "what-next", "They see it differently.");
+
+  /** The business unit reports an extension granted by the chair of the panel. */
+  private static Command.OnCase until(int day) {
+    return new Command.Extend(
+        "review-1", "returns", "NS-H-03", LocalDate.of(2026, 2, day), "A funeral.");
+  }
+
+  private static CommandOptions reported() {
+    return new CommandOptions(
+        EntryBasis.REPORT,
+        Optional.of(new AtInstant(TestStore.NOW)),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  @Test
+  void do_not_extend_the_same_limit_past_each_other(TestStore db) {
+    RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
+    CommandOptions seen = reported().withVersionTag(asked.seen().tag());
+    RequestedReturnsFixture.done(asked.does("ann", until(10), seen));
+    assertInstanceOf(Outcome.Changed.class, asked.does("ben", until(12), seen));
+    assertEquals(1, asked.extensions());
+  }
+
+  @Test
+  void do_not_raise_a_disagreement_past_what_the_other_recorded(TestStore db) {
+    RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
+    CommandOptions seen = CommandOptions.now().withVersionTag(asked.seen().tag());
+    RequestedReturnsFixture.done(
+        asked.does("ann", new Command.RecordFacts(Map.of("died", new Value.YesNo(true))), seen));
+    assertInstanceOf(Outcome.Changed.class, asked.does("ben", RAISED, seen));
+  }
+
+  @Test
+  void may_extend_one_after_the_other_without_sending_a_version(TestStore db) {
+    RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
+    RequestedReturnsFixture.done(asked.does("ann", until(10), reported()));
+    RequestedReturnsFixture.done(asked.does("ben", until(12), reported()));
+    assertEquals(2, asked.extensions());
+  }
+}

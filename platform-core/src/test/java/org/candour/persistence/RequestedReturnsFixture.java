@@ -1,0 +1,93 @@
+package org.candour.persistence;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.command.Outcome;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.request.ReferenceDataCache;
+import org.candour.casework.store.AppointmentRow;
+import org.candour.casework.store.PersonRow;
+import org.candour.casework.store.Store;
+import org.candour.criteria.Value;
+import org.candour.journal.JournalEvent;
+import org.candour.tenancy.PersonId;
+
+/**
+ * Test fixture: a case whose return deadlines can be extended, and the two members of the business
+ * unit.
+ */
+record RequestedReturnsFixture(TestStore db, Casework casework, String reference) {
+  /** Creates the case and requests returns from the agencies. */
+  static final Command.OnCase ASK =
+      new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of());
+
+  static RequestedReturnsFixture on(TestStore db) {
+    RequestedReturnsFixture referred = referred(db);
+    done(referred.does("ann", ASK, CommandOptions.now()));
+    return referred;
+  }
+
+  /** Creates the case without requesting returns. */
+  static RequestedReturnsFixture referred(TestStore db) {
+    for (String person : List.of("ann", "ben")) {
+      db.run(tx -> appoint(tx, db, new PersonId(person)));
+    }
+    Casework casework =
+        new Casework(
+            db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> TestStore.NOW);
+    Command.Refer referral =
+        new Command.Refer(
+            "rapid",
+            "council",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("A fall.")));
+    CaseView referred =
+        done(casework.cases().refer(who(db, "ann"), referral, CommandOptions.now()));
+    return new RequestedReturnsFixture(db, casework, referred.reference());
+  }
+
+  private static void appoint(Store.Tx tx, TestStore db, PersonId person) {
+    tx.appointments().upsertPerson(db.here(), new PersonRow(person, person.value()));
+    tx.appointments()
+        .appoint(
+            db.here(),
+            new AppointmentRow(
+                TestStore.id(),
+                person,
+                "council",
+                "post",
+                Optional.empty(),
+                Optional.of("manager"),
+                LocalDate.of(2026, 1, 1),
+                Optional.empty()));
+  }
+
+  static TenantUser who(TestStore db, String person) {
+    return new TenantUser(db.here(), new PersonId(person));
+  }
+
+  Outcome<CaseView> does(String person, Command.OnCase command, CommandOptions terms) {
+    return casework.cases().execute(who(db, person), reference, command, terms);
+  }
+
+  CaseView seen() {
+    return casework.cases().view(who(db, "ben"), reference).orElseThrow();
+  }
+
+  long extensions() {
+    return seen().history().stream().filter(e -> e.what() instanceof JournalEvent.Extended).count();
+  }
+
+  static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
+    }
+    throw new AssertionError(outcome);
+  }
+}

@@ -1,0 +1,32 @@
+package org.candour.persistence;
+
+import java.time.LocalDate;
+import java.util.Map;
+import org.candour.casework.request.PolicyTextService;
+import org.candour.casework.store.StoredCalendar;
+import org.candour.engine.Northshire;
+import org.candour.framework.Framework;
+import org.candour.proof.ByteString;
+import org.candour.time.WorkingCalendar;
+
+/** A stub that returns the fictional partnership's framework for any policy text. */
+record StubPolicyTextService(Framework invented) implements PolicyTextService {
+  StubPolicyTextService() {
+    this(Northshire.FIRST);
+  }
+
+  @Override
+  public Map<String, ByteString> bundled() {
+    return Map.of();
+  }
+
+  @Override
+  public Framework framework(ByteString text) {
+    return invented;
+  }
+
+  @Override
+  public WorkingCalendar calendar(String region, StoredCalendar stored) {
+    return new WorkingCalendar(region, stored.version(), Map.of(), LocalDate.of(2028, 12, 31));
+  }
+}

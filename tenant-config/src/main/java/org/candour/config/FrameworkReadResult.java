@@ -1,0 +1,24 @@
+package org.candour.config;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.example.ExampleSuite;
+import org.candour.framework.Framework;
+
+/**
+ * The result of reading a framework: either the framework with its examples, or all its validation
+ * errors.
+ *
+ * @param warnings non-blocking findings, which are reported only for a document that parses
+ */
+public record FrameworkReadResult(
+    Optional<Framework> framework,
+    ExampleSuite examples,
+    List<FrameworkError> defects,
+    List<FrameworkError> warnings) {
+  public FrameworkReadResult {
+    defects = List.copyOf(defects);
+    warnings = List.copyOf(warnings);
+  }
+}

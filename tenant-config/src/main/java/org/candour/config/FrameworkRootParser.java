@@ -1,0 +1,203 @@
+package org.candour.config;
+
+import java.time.LocalDate;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.body.Agency;
+import org.candour.body.Post;
+import org.candour.config.body.BodyParser;
+import org.candour.config.body.EligibilityParser;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.part.AccessPolicyParser;
+import org.candour.config.part.CaseDutiesParser;
+import org.candour.config.part.EscalationPathParser;
+import org.candour.config.part.FrameworkDateParser;
+import org.candour.config.part.FrameworkParseContext;
+import org.candour.config.part.KeywordSet;
+import org.candour.config.part.OccasionParser;
+import org.candour.config.part.PaperParser;
+import org.candour.config.part.RemindersParser;
+import org.candour.config.part.RetentionParser;
+import org.candour.config.part.ReviewParser;
+import org.candour.config.part.SymbolKind;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlSection;
+import org.candour.form.Field;
+import org.candour.framework.Framework;
+import org.candour.pathway.ReminderSchedule;
+import org.candour.tenancy.PartnershipId;
+import org.candour.time.CountingConvention;
+import org.candour.time.LondonTime;
+
+/** Parses a whole framework, delegating to the parser of each section. */
+final class FrameworkRootParser {
+  private static final String NOT_KNOWN = "not-known";
+
+  private final FrameworkParseContext context;
+  private final UploadContext posted;
+
+  FrameworkRootParser(FrameworkParseContext context, UploadContext posted) {
+    this.context = context;
+    this.posted = posted;
+  }
+
+  Framework framework(YamlSection root) {
+    Calendar calendar = calendar(root);
+    Map<String, Field> facts = context.readFacts(root);
+    Map<String, Field> appointmentAsks = context.readAppointmentAsks(root);
+    texts(root, "documents");
+    texts(root, "outside");
+    checkReviewDate(root);
+    root.has("examples");
+    context.duties().read(root);
+    root.items("rules")
+        .forEach(node -> YamlSection.read(node, context.defects(), context.rules()::of));
+    return new Framework(
+        partnership(root),
+        root.text("name"),
+        version(root),
+        root.required("in force from").flatMap(root::text).map(this::day).orElse(LocalDate.EPOCH),
+        root.text("changes"),
+        calendar.counting(),
+        calendar.assumed(),
+        calendar.bankHolidays(),
+        texts(root, "words"),
+        root.subsections("agencies", this::agency),
+        root.subsections("posts", this::post),
+        root.subsections("bodies", new BodyParser(context)::body),
+        facts,
+        new ReviewParser(context).reviews(root),
+        root.subsections("ladders", new EscalationPathParser(context)::ladder),
+        context.rules().all(),
+        appointmentAsks,
+        context.duties().all(),
+        root.subsections("occasions", new OccasionParser(context)::occasion),
+        root.subsections("papers", new PaperParser(context)::paper),
+        texts(root, "tags"),
+        context.rules().additionalRules(),
+        new CaseDutiesParser(context, context.caseDuties()).read(root),
+        new AccessPolicyParser(context).access(root),
+        approvingPosts(root),
+        new RemindersParser(context).reminders(root).orElse(ReminderSchedule.defaults()),
+        new RetentionParser(context).retention(root));
+  }
+
+  private Set<String> approvingPosts(YamlSection root) {
+    return root.texts("changes approved by").stream()
+        .map(id -> context.names().check(SymbolKind.POST, id))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private PartnershipId partnership(YamlSection root) {
+    Optional<YamlNode.Text> id = root.required("partnership").flatMap(root::text);
+    if (id.isPresent() && !id.get().text().matches("[a-z][a-z0-9-]{1,39}")) {
+      context
+          .defects()
+          .add(
+              id.get().place(),
+              Kind.BAD_VALUE,
+              id.get().text(),
+              "a short id of small letters, digits and hyphens");
+      return new PartnershipId(NOT_KNOWN);
+    }
+    id.ifPresent(this::checkPartnershipMatches);
+    return new PartnershipId(id.map(YamlNode.Text::text).orElse(NOT_KNOWN));
+  }
+
+  private void checkPartnershipMatches(YamlNode.Text id) {
+    posted
+        .partnership()
+        .filter(partnership -> !partnership.value().equals(id.text()))
+        .ifPresent(
+            partnership ->
+                context
+                    .defects()
+                    .add(id.place(), Kind.OTHER_PARTNERSHIP, id.text(), partnership.value()));
+  }
+
+  /** Warns if the date for the framework's next review has passed. */
+  private void checkReviewDate(YamlSection root) {
+    Optional<YamlNode.Text> by = root.optionalText("to be reviewed by");
+    Optional<LocalDate> day = by.map(this::day).filter(d -> !d.equals(LocalDate.EPOCH));
+    if (day.isPresent() && posted.today().map(day.get()::isBefore).orElse(false)) {
+      context.defects().add(by.get().place(), Kind.REVIEW_DAY_PASSED, LondonTime.format(day.get()));
+    }
+  }
+
+  private int version(YamlSection root) {
+    Optional<YamlNode.Text> version = root.required("version").flatMap(root::text);
+    if (version.isPresent() && !version.get().text().matches("[1-9][0-9]{0,5}")) {
+      context
+          .defects()
+          .add(
+              version.get().place(), Kind.BAD_VALUE, version.get().text(), "a whole number from 1");
+      return 1;
+    }
+    return version.map(v -> Integer.parseInt(v.text())).orElse(1);
+  }
+
+  private LocalDate day(YamlNode.Text text) {
+    return FrameworkDateParser.parse(text, context.defects());
+  }
+
+  private record Calendar(
+      CountingConvention counting, Optional<String> assumed, String bankHolidays) {}
+
+  private Calendar calendar(YamlSection root) {
+    Calendar read =
+        root.required("calendar")
+            .map(node -> YamlSection.read(node, context.defects(), this::calendarIn))
+            .orElse(new Calendar(CountingConvention.RECEIPT_IS_DAY_0, Optional.empty(), ""));
+    context.counting(read.counting());
+    return read;
+  }
+
+  private Calendar calendarIn(YamlSection section) {
+    return new Calendar(
+        KeywordSet.COUNTING.of(
+            section.required("day of receipt").flatMap(section::text), context.defects()),
+        section.optionalText("assumed").map(YamlNode.Text::text),
+        KeywordSet.HOLIDAYS.of(
+            section.required("bank holidays").flatMap(section::text), context.defects()));
+  }
+
+  private static Map<String, String> texts(YamlSection root, String key) {
+    return root.entries(key, node -> root.text(node).map(YamlNode.Text::text).orElse(""));
+  }
+
+  private Agency agency(YamlSection section) {
+    return new Agency(
+        section.id(),
+        section.text("name"),
+        tags(section),
+        section.optionalText("follows").map(YamlNode.Text::text));
+  }
+
+  private Post post(YamlSection section) {
+    return new Post(
+        section.id(),
+        section.text("name"),
+        section.optionalText("agency").map(id -> context.names().check(SymbolKind.AGENCY, id)),
+        tags(section),
+        inEvery(section),
+        new EligibilityParser(context).eligibility(section),
+        context.rules().optionalRule(section));
+  }
+
+  private boolean inEvery(YamlSection section) {
+    boolean every = section.flag("in every agency", false);
+    if (every && section.has("agency")) {
+      section.reportError(Kind.NOT_TOGETHER, "in every agency", "agency");
+    }
+    return every;
+  }
+
+  private Set<String> tags(YamlSection section) {
+    return section.texts("is").stream()
+        .map(id -> context.names().check(SymbolKind.TAG, id))
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,84 @@
+package org.candour.config;
+
+import java.util.Optional;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.defect.SourceLocation;
+import org.candour.config.defect.SyntaxErrorKind;
+import org.candour.config.saved.SavedTextCleaner;
+import org.candour.config.tree.BoundedYamlParser;
+import org.candour.config.tree.YamlTree;
+
+/**
+ * An uploaded document normalised to the framework language. This is the form that is stored, so
+ * that a later editor sees exactly what was parsed.
+ *
+ * @param text the normalised text
+ * @param tree its parsed tree
+ */
+public record NormalisedDocument(String text, YamlTree tree) {
+  /** Limits on automatic quoting: the lines fixed, and the total characters re-parsed to do so. */
+  private static final int MAX_FIXED_LINES = 100;
+
+  private static final long MAX_REPARSED_CHARACTERS = 10_000_000;
+
+  /**
+   * Normalises a document, or returns empty and records the validation errors. Warnings report any
+   * assumptions made.
+   */
+  public static Optional<NormalisedDocument> of(byte[] saved, ErrorCollector defects) {
+    if (saved.length > BoundedYamlParser.MAX_BYTES
+        && SavedTextCleaner.detectNonTextFormat(saved).isEmpty()) {
+      defects.add(
+          new SourceLocation("", 1, 1),
+          Kind.TOO_LARGE,
+          Integer.toString(saved.length),
+          Integer.toString(BoundedYamlParser.MAX_BYTES));
+      return Optional.empty();
+    }
+    return SavedTextCleaner.of(saved, defects).flatMap(text -> read(text, defects));
+  }
+
+  private static Optional<NormalisedDocument> read(String saved, ErrorCollector defects) {
+    String text = saved;
+    for (int times = 1; ; times++) {
+      ErrorCollector found = new ErrorCollector();
+      Optional<YamlTree> tree = BoundedYamlParser.parse(text, found);
+      String now = text;
+      if (!found.hasNoErrors() && SavedTextCleaner.hasLostIndentation(now, defects)) {
+        return Optional.empty();
+      }
+      Optional<String> better =
+          times > MAX_FIXED_LINES || (long) times * text.length() > MAX_REPARSED_CHARACTERS
+              ? Optional.empty()
+              : tree.map(t -> SpellingNormaliser.published().normalise(now, t))
+                  .orElseGet(() -> fixSyntax(now, found, defects));
+      if (better.isEmpty()) {
+        defects.addAll(found);
+        return tree.map(t -> new NormalisedDocument(now, t));
+      }
+      text = better.get();
+    }
+  }
+
+  /** Fixes syntax errors where the intention is unambiguous. */
+  private static Optional<String> fixSyntax(
+      String text, ErrorCollector found, ErrorCollector defects) {
+    Optional<String> whole = SavedTextCleaner.rejoinWrappedLines(text, defects);
+    return whole.isPresent() ? whole : fixColons(text, found, defects);
+  }
+
+  /** Adds a missing space after a colon, or quotes around a value containing one. */
+  private static Optional<String> fixColons(
+      String text, ErrorCollector found, ErrorCollector defects) {
+    if (found.all().stream().anyMatch(defect -> defect.is(SyntaxErrorKind.NO_BLANK))) {
+      return SavedTextCleaner.addMissingSpaces(text);
+    }
+    return found.all().stream()
+        .filter(defect -> defect.is(SyntaxErrorKind.TWO_COLONS))
+        .findFirst()
+        .map(FrameworkError::place)
+        .flatMap(place -> SavedTextCleaner.quoteValue(text, place.line(), defects));
+  }
+}

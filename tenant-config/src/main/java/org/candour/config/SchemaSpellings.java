@@ -1,0 +1,274 @@
+package org.candour.config;
+
+import java.text.Normalizer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.config.tree.YamlNode;
+
+/**
+ * The canonical spelling of the keys and values that the published schema allows at each position
+ * in a document.
+ */
+final class SchemaSpellings {
+  private static final Pattern CAPITAL =
+      Pattern.compile("\\p{Lu}[\\p{Ll}\\d]*+(?:-[\\p{Ll}\\d]++)*+");
+  private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+  private static final Pattern INVISIBLE = Pattern.compile("[\u200B-\u200D\u2060\uFEFF\u00AD]");
+  private static final Pattern DASHES = Pattern.compile("[\u2010-\u2015\u2212]");
+  private static final Pattern ID = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
+  private static final String ANY_TEXT = "\\S";
+
+  /**
+   * The keys and values allowed at one position. Child positions are referred to by id.
+   *
+   * @param keys the position below each key
+   * @param plain the canonical keys, by normalised spelling
+   * @param others the position below any other key, where the author chooses the names
+   * @param ids whether those names are ids
+   * @param items the position of a list's items
+   * @param words the enumerated values, by normalised spelling
+   * @param refers whether a text refers to something defined in the same document
+   * @param patterns the patterns for a text, if the schema gives any
+   */
+  record Position(
+      Map<String, String> keys,
+      Map<String, String> plain,
+      Optional<String> others,
+      boolean ids,
+      Optional<String> items,
+      Map<String, String> words,
+      boolean refers,
+      List<Pattern> patterns,
+      boolean anyText) {
+
+    /**
+     * Returns this position nested in {@code other}. Everything inside a reference is also a
+     * reference.
+     */
+    Position within(Position other) {
+      return refers || !other.refers
+          ? this
+          : new Position(keys, plain, others, ids, items, words, true, patterns, anyText);
+    }
+
+    /**
+     * Returns the canonical key, if {@code key} is a variant spelling of a known key or of an id.
+     */
+    Optional<String> canonicalKey(String key) {
+      if (keys.containsKey(key)) {
+        return Optional.empty();
+      }
+      Optional<String> known = Optional.ofNullable(plain.get(normaliseToLowerCase(key)));
+      return known.isEmpty() && ids && !key.equals(normaliseToLowerCase(key))
+          ? Optional.of(normaliseToLowerCase(key)).filter(id -> ID.matcher(id).matches())
+          : known;
+    }
+
+    /** Returns the canonical value, if {@code word} is a variant spelling of one allowed here. */
+    Optional<String> canonicalValue(String word) {
+      if (words.containsValue(word) || matches(word)) {
+        return Optional.empty();
+      }
+      Optional<String> known =
+          Optional.ofNullable(words.get(stripTrailingPunctuation(normaliseToLowerCase(word))));
+      return known.isPresent() || anyText
+          ? known
+          : Stream.of(
+                  stripTrailingPunctuation(normalise(word)),
+                  stripTrailingPunctuation(normaliseToLowerCase(word)))
+              .filter(this::matches)
+              .findFirst();
+    }
+
+    /** Strips a trailing full stop, comma or semicolon, which authors used to Word tend to add. */
+    private static String stripTrailingPunctuation(String word) {
+      return word.length() > 1 && ".,;".indexOf(word.charAt(word.length() - 1)) >= 0
+          ? word.substring(0, word.length() - 1)
+          : word;
+    }
+
+    private boolean matches(String word) {
+      return patterns.stream().anyMatch(form -> form.matcher(word).find());
+    }
+  }
+
+  /** Keywords and phrases that are allowed in place of a reference. */
+  private static final Pattern KEYWORDS =
+      Pattern.compile(
+          "not set|none|yes|no|referral|every agency|each involved agency"
+              + "|(chair of|planned|every|next meeting of|next meeting in the calendar of) .+");
+
+  private final Map<String, Position> forms = new HashMap<>();
+  private final FrameworkJsonSchema schema;
+  private final Position root;
+
+  private SchemaSpellings(FrameworkJsonSchema schema) {
+    this.schema = schema;
+    Deque<List<YamlNode.Keys>> open = new ArrayDeque<>(List.of(List.of(schema.root())));
+    String first = id(open.element());
+    while (!open.isEmpty()) {
+      List<YamlNode.Keys> here = open.pop();
+      if (!forms.containsKey(id(here))) {
+        forms.put(id(here), form(here, open));
+      }
+    }
+    this.root = Objects.requireNonNull(forms.get(first));
+  }
+
+  static SchemaSpellings of(FrameworkJsonSchema schema) {
+    return new SchemaSpellings(schema);
+  }
+
+  Position root() {
+    return root;
+  }
+
+  Optional<Position> below(Position form, String key) {
+    return Optional.ofNullable(form.keys().get(key)).or(form::others).map(forms::get);
+  }
+
+  Optional<Position> item(Position form) {
+    return form.items().map(forms::get);
+  }
+
+  private Position form(List<YamlNode.Keys> here, Deque<List<YamlNode.Keys>> open) {
+    Collection<YamlNode.Keys> all = all(here);
+    Map<String, List<YamlNode.Keys>> below = new LinkedHashMap<>();
+    List<YamlNode.Keys> others = new ArrayList<>();
+    List<YamlNode.Keys> items = new ArrayList<>();
+    Map<String, String> words = new HashMap<>();
+    List<Pattern> patterns = new ArrayList<>();
+    boolean ids = false;
+    boolean refers = false;
+    boolean anyText = false;
+    for (YamlNode.Keys keys : all) {
+      FrameworkJsonSchema.childSchemas(keys, "properties")
+          .forEach(
+              (key, otherKeys) ->
+                  below.computeIfAbsent(key, k -> new ArrayList<>()).add(otherKeys));
+      keys(keys, "additionalProperties").ifPresent(others::add);
+      keys(keys, "items").ifPresent(items::add);
+      ids |= keys(keys, "propertyNames").isPresent();
+      refers |= keys.at("x-names").isPresent() || keys.at("x-words").isPresent();
+      FrameworkJsonSchema.texts(keys, "enum")
+          .forEach(word -> words.put(normaliseToLowerCase(word), word));
+      FrameworkJsonSchema.text(keys, "const")
+          .ifPresent(word -> words.put(normaliseToLowerCase(word), word));
+      Optional<String> pattern = FrameworkJsonSchema.text(keys, "pattern");
+      anyText |= pattern.equals(Optional.of(ANY_TEXT));
+      pattern.filter(form -> !form.equals(ANY_TEXT)).map(Pattern::compile).ifPresent(patterns::add);
+    }
+    // A single text and a one-item list are interchangeable.
+    Map<String, String> keys = new LinkedHashMap<>();
+    below.forEach((key, otherKeys) -> keys.put(key, enqueue(otherKeys, open)));
+    Map<String, String> plain = new HashMap<>();
+    keys.keySet().forEach(key -> plain.put(normaliseToLowerCase(key), key));
+    return new Position(
+        keys,
+        plain,
+        others.isEmpty() ? Optional.empty() : Optional.of(enqueue(others, open)),
+        ids,
+        items.isEmpty() ? Optional.empty() : Optional.of(enqueue(items, open)),
+        words,
+        refers,
+        patterns,
+        anyText);
+  }
+
+  private static String enqueue(List<YamlNode.Keys> schemas, Deque<List<YamlNode.Keys>> open) {
+    open.push(schemas);
+    return id(schemas);
+  }
+
+  /** Identifies schemas by their paths, because comparing their content would be slow. */
+  private static String id(List<YamlNode.Keys> schemas) {
+    return String.join(" ", schemas.stream().map(keys -> keys.place().path()).toList());
+  }
+
+  private Collection<YamlNode.Keys> all(List<YamlNode.Keys> schemas) {
+    Map<String, YamlNode.Keys> all = new LinkedHashMap<>();
+    schemas.forEach(keys -> gather(keys, all));
+    return all.values();
+  }
+
+  private void gather(YamlNode.Keys keys, Map<String, YamlNode.Keys> all) {
+    if (all.putIfAbsent(keys.place().path(), keys) == null) {
+      schema.subschemas(keys).forEach(otherKeys -> gather(otherKeys, all));
+    }
+  }
+
+  private static Optional<YamlNode.Keys> keys(YamlNode.Keys schema, String key) {
+    return schema.at(key).filter(YamlNode.Keys.class::isInstance).map(YamlNode.Keys.class::cast);
+  }
+
+  /** Lower-cases a name whose only capital is its first letter; empty for any other name. */
+  static Optional<String> withoutCapital(String name) {
+    return CAPITAL.matcher(name).matches()
+        ? Optional.of(normaliseToLowerCase(name))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the canonical spelling of a reference, given the names that the document defines; empty
+   * if it needs no change.
+   */
+  static Optional<String> reference(String text, Set<String> names) {
+    String small = normaliseToLowerCase(text);
+    String meant =
+        names.contains(small) || KEYWORDS.matcher(small).matches() ? small : normalise(text);
+    return names.contains(text) || meant.equals(text) ? Optional.empty() : Optional.of(meant);
+  }
+
+  /**
+   * Returns the id with Unicode dashes replaced by hyphens; empty if it has none or the result is
+   * not an id.
+   */
+  static Optional<String> withPlainHyphens(String text) {
+    return Optional.of(text)
+        .filter(candidate -> DASHES.matcher(candidate).find())
+        .map(SchemaSpellings::normalise)
+        .filter(normalised -> ID.matcher(normalised).matches());
+  }
+
+  /**
+   * Normalises to NFKC, removes invisible characters, replaces dashes with hyphens and collapses
+   * whitespace.
+   */
+  private static String normalise(String word) {
+    if (isPlain(word)) {
+      return word;
+    }
+    String letters = Normalizer.normalize(word, Normalizer.Form.NFKC);
+    String signs = DASHES.matcher(INVISIBLE.matcher(letters).replaceAll("")).replaceAll("-");
+    return WHITESPACE.matcher(signs).replaceAll(" ").strip();
+  }
+
+  /** Fast path: whether the word is already normalised ASCII, as nearly all are. */
+  private static boolean isPlain(String word) {
+    for (int i = 0; i < word.length(); i++) {
+      char character = word.charAt(i);
+      boolean blank =
+          character == ' ' && i > 0 && i < word.length() - 1 && word.charAt(i - 1) != ' ';
+      if (!blank && !(character > ' ' && character < 0x7F)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static String normaliseToLowerCase(String word) {
+    return normalise(word).toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,159 @@
+package org.candour.config;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.config.defect.SourceLocation;
+import org.candour.config.tree.LineIndex;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlTree;
+
+/**
+ * Normalises keys, ids, dates and enumerated values to the schema's spelling where only case,
+ * spaces or dashes differ. This undoes Word's autocorrect, which capitalises each line and puts
+ * long dashes between digits.
+ */
+final class SpellingNormaliser {
+  /**
+   * The names in a document.
+   *
+   * @param given the declared names, in normalised spelling
+   * @param scalars all scalar values in the document
+   */
+  private record Names(Set<String> given, Set<String> scalars) {
+    /** Returns whether a key should lose the capital letter it has at the start of its line. */
+    boolean prefersLowerCase(String key, String lowerCase) {
+      return scalars.contains(lowerCase) || !scalars.contains(key);
+    }
+  }
+
+  private record Change(SourceLocation place, String was, String is) {}
+
+  /** A lazy holder, initialised when the first document is read. */
+  private static final class Published {
+    private static final SpellingNormaliser SCHEMA =
+        new SpellingNormaliser(SchemaSpellings.of(FrameworkJsonSchema.read()));
+  }
+
+  private final SchemaSpellings forms;
+
+  private SpellingNormaliser(SchemaSpellings forms) {
+    this.forms = forms;
+  }
+
+  static SpellingNormaliser published() {
+    return Published.SCHEMA;
+  }
+
+  /** Returns the normalised text, or empty if nothing changes. */
+  Optional<String> normalise(String text, YamlTree tree) {
+    List<Change> changes = new ArrayList<>();
+    Set<String> names = new HashSet<>();
+    Set<String> scalars = new HashSet<>();
+    collectNames(tree.root(), forms.root(), names, scalars);
+    collectChanges(tree.root(), forms.root(), new Names(names, scalars), changes);
+    if (changes.isEmpty()) {
+      return Optional.empty();
+    }
+    LineIndex lines = new LineIndex(text);
+    StringBuilder all = new StringBuilder(text);
+    changes.sort(
+        Comparator.comparingInt((Change c) -> c.place().line())
+            .thenComparingInt(c -> c.place().column())
+            .reversed());
+    boolean changed = false;
+    for (Change change : changes) {
+      int at = lines.offset(change.place());
+      int from = text.startsWith(change.was(), at) ? at : at + 1; // skip an opening quotation mark
+      if (text.startsWith(change.was(), from)) {
+        all.replace(from, from + change.was().length(), change.is());
+        changed = true;
+      }
+    }
+    return changed ? Optional.of(all.toString()) : Optional.empty();
+  }
+
+  /** Collects the names declared in the document, in normalised spelling. */
+  private void collectNames(
+      YamlNode node, SchemaSpellings.Position form, Set<String> names, Set<String> scalars) {
+    if (node instanceof YamlNode.Keys keys) {
+      keys.entries()
+          .forEach(
+              (key, entry) -> {
+                String spelled = form.canonicalKey(key).orElse(key);
+                if (form.ids()) {
+                  names.add(spelled);
+                }
+                forms
+                    .below(form, spelled)
+                    .ifPresent(position -> collectNames(entry.value(), position, names, scalars));
+              });
+    } else if (node instanceof YamlNode.Items items) {
+      forms
+          .item(form)
+          .ifPresent(
+              position -> items.items().forEach(i -> collectNames(i, position, names, scalars)));
+    } else if (node instanceof YamlNode.Text text) {
+      int comma = text.text().indexOf(',');
+      scalars.add(comma < 0 ? text.text() : text.text().substring(0, comma));
+    }
+  }
+
+  private void collectChanges(
+      YamlNode node, SchemaSpellings.Position form, Names names, List<Change> changes) {
+    if (node instanceof YamlNode.Keys keys) {
+      keys.entries()
+          .forEach(
+              (key, entry) -> {
+                String spelled = key(keys, key, form, names);
+                if (!spelled.equals(key)) {
+                  changes.add(new Change(entry.key(), key, spelled));
+                }
+                forms
+                    .below(form, spelled)
+                    .map(
+                        position ->
+                            form.keys().containsKey(spelled) ? position : position.within(form))
+                    .ifPresent(position -> collectChanges(entry.value(), position, names, changes));
+              });
+    } else if (node instanceof YamlNode.Items items) {
+      forms
+          .item(form)
+          .map(position -> position.within(form))
+          .ifPresent(
+              position ->
+                  items.items().forEach(item -> collectChanges(item, position, names, changes)));
+    } else if (node instanceof YamlNode.Text text) {
+      form.canonicalValue(text.text())
+          .or(
+              () ->
+                  form.refers()
+                      ? SchemaSpellings.reference(text.text(), names.given())
+                      : SchemaSpellings.withPlainHyphens(text.text()))
+          .ifPresent(is -> changes.add(new Change(text.place(), text.text(), is)));
+    }
+  }
+
+  private static String key(
+      YamlNode.Keys keys, String key, SchemaSpellings.Position form, Names names) {
+    boolean free = !form.keys().containsKey(key);
+    return form.canonicalKey(key)
+        .or(
+            () ->
+                free && form.refers()
+                    ? SchemaSpellings.reference(key, names.given())
+                    : Optional.<String>empty())
+        .or(() -> free ? SchemaSpellings.withPlainHyphens(key) : Optional.empty())
+        .or(
+            () ->
+                free && form.others().isPresent()
+                    ? SchemaSpellings.withoutCapital(key)
+                        .filter(is -> names.prefersLowerCase(key, is))
+                    : Optional.<String>empty())
+        .filter(is -> keys.at(is).isEmpty())
+        .orElse(key);
+  }
+}

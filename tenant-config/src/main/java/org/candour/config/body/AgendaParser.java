@@ -1,0 +1,43 @@
+package org.candour.config.body;
+
+import java.time.Month;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.body.Agenda;
+import org.candour.body.AgendaItem;
+import org.candour.body.AgendaItem.Publicity;
+import org.candour.config.part.FrameworkParseContext;
+import org.candour.config.part.MonthListParser;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlSection;
+
+/**
+ * Parses a body's standing agenda items, each for every meeting or for meetings in given months.
+ */
+final class AgendaParser {
+  private final FrameworkParseContext known;
+
+  AgendaParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  Agenda agenda(YamlSection body) {
+    return new Agenda(List.copyOf(body.subsections("agenda", this::item).values()));
+  }
+
+  private AgendaItem item(YamlSection section) {
+    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    Optional<String> open = section.optionalText("public").map(YamlNode.Text::text);
+    boolean exempt = open.equals(Optional.of("no"));
+    return new AgendaItem(
+        section.id(),
+        section.text("name"),
+        known.rules().of(section),
+        section.has("in") ? MonthListParser.of(section, "in", known) : Set.<Month>of(),
+        section.flag("public", false)
+            ? Publicity.PUBLIC
+            : exempt ? Publicity.EXEMPT : Publicity.NOT_SET,
+        exempt ? Optional.of(section.text("because")) : Optional.empty());
+  }
+}

@@ -1,0 +1,130 @@
+package org.candour.config.body;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.body.Body;
+import org.candour.body.Seat;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.part.CriterionParser;
+import org.candour.config.part.FrameworkParseContext;
+import org.candour.config.part.SymbolKind;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlSection;
+import org.candour.framework.BusinessRules;
+import org.candour.framework.Constitution;
+import org.candour.rule.Rule;
+
+/** Parses a body: its seats, chair, quorum and voting method. */
+public final class BodyParser {
+  private final FrameworkParseContext known;
+
+  public BodyParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  public Constitution body(YamlSection section) {
+    Rule rule = known.rules().of(section);
+    known.duties().ofBody(section);
+    QuorumParser quorum = new QuorumParser(known);
+    ChairParser chair = new ChairParser(known);
+    VotingParser voting = voting(section);
+    Body body =
+        new Body(
+            section.id(),
+            section.text("name"),
+            section.texts("also called").stream().map(YamlNode.Text::text).toList(),
+            List.copyOf(section.subsections("seats", this::seat).values()),
+            chair.chair(section),
+            rule.cites(),
+            Optional.of(rule),
+            new EligibilityParser(known).eligibility(section));
+    return new Constitution(
+        body,
+        chair.rule(rule),
+        quorum.quorum(section),
+        quorum.rule(),
+        voting.voting(section),
+        voting.rule(),
+        section.subsections("business", kind -> business(kind, section)),
+        new MeetingsParser(known).meetings(section),
+        new AgendaParser(known).agenda(section));
+  }
+
+  private VotingParser voting(YamlSection body) {
+    return new VotingParser(known, ids(body, "seats").keySet(), ids(body, "business"));
+  }
+
+  /** Returns the names of the entries under a key, by id. */
+  private static Map<String, String> ids(YamlSection body, String key) {
+    return body.node(key)
+        .filter(YamlNode.Keys.class::isInstance)
+        .map(
+            node -> {
+              Map<String, String> ids = new LinkedHashMap<>();
+              ((YamlNode.Keys) node)
+                  .entries()
+                  .forEach((id, entry) -> ids.put(id, name(id, entry.value())));
+              return ids;
+            })
+        .orElse(new LinkedHashMap<>());
+  }
+
+  private static String name(String id, YamlNode node) {
+    return node instanceof YamlNode.Keys keys
+            && keys.at("name").orElse(node) instanceof YamlNode.Text text
+        ? text.text()
+        : id;
+  }
+
+  private BusinessRules business(YamlSection section, YamlSection body) {
+    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    QuorumParser quorum = new QuorumParser(known);
+    VotingParser voting = voting(body);
+    return new BusinessRules(
+        section.text("name"),
+        quorum.ofBusiness(section),
+        quorum.rule(),
+        voting.ofBusiness(section),
+        voting.rule());
+  }
+
+  private Seat seat(YamlSection section) {
+    Optional<YamlNode.Text> agency = section.optionalText("agency");
+    return new Seat(
+        section.id(),
+        section.text("name"),
+        agency.map(id -> known.names().check(SymbolKind.AGENCY, id)),
+        section.texts("held by").stream()
+            .map(id -> known.names().check(SymbolKind.POST, id))
+            .toList(),
+        places(section),
+        new CriterionParser(known).parseOptional(section, "when"),
+        section.texts("is").stream()
+            .map(id -> known.names().check(SymbolKind.TAG, id))
+            .collect(Collectors.toSet()),
+        section.flag("deputy", section.flag("named deputy", false)),
+        section.flag("counts", true),
+        section.flag("votes", true),
+        section.flag("named deputy", false),
+        new EligibilityParser(known).eligibility(section),
+        known.rules().optionalRule(section));
+  }
+
+  private int places(YamlSection section) {
+    Optional<YamlNode.Text> places = section.optionalText("places");
+    if (places.isPresent() && !places.get().text().matches("[1-9][0-9]?")) {
+      known
+          .defects()
+          .add(
+              places.get().place(),
+              Kind.BAD_VALUE,
+              places.get().text(),
+              "a whole number from 1 to 99");
+      return 1;
+    }
+    return places.map(text -> Integer.parseInt(text.text())).orElse(1);
+  }
+}

@@ -1,0 +1,172 @@
+package org.candour.config.body;
+
+import java.time.LocalDate;
+import java.time.Period;
+import java.util.List;
+import java.util.Optional;
+import org.candour.body.ChairAlone;
+import org.candour.body.ChairByCase;
+import org.candour.body.ChairNotSet;
+import org.candour.body.ChairOf;
+import org.candour.body.ChairOneOf;
+import org.candour.body.ChairPost;
+import org.candour.body.ChairRotates;
+import org.candour.body.ChairRule;
+import org.candour.body.ChairTerm;
+import org.candour.body.ChairTurn;
+import org.candour.body.ChairWithVice;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.part.CriterionParser;
+import org.candour.config.part.FrameworkDateParser;
+import org.candour.config.part.FrameworkParseContext;
+import org.candour.config.part.KeywordSet;
+import org.candour.config.part.SymbolKind;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlSection;
+import org.candour.criteria.Criterion;
+import org.candour.rule.Rule;
+
+/** Parses who chairs a body. The key is required, even if its value is "not set". */
+final class ChairParser {
+  private final FrameworkParseContext known;
+  private Optional<Rule> rule = Optional.empty();
+  private boolean set;
+
+  ChairParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  ChairRule chair(YamlSection body) {
+    ChairRule chair =
+        body.required("chair").map(node -> chair(node, body)).orElse(new ChairNotSet());
+    set = !(chair instanceof ChairNotSet);
+    return chair;
+  }
+
+  /**
+   * Returns the rule of the chair last parsed, falling back to the body's. Empty if the chair is
+   * not set.
+   */
+  Optional<Rule> rule(Rule ofBody) {
+    return set ? rule.or(() -> Optional.of(ofBody)) : Optional.empty();
+  }
+
+  private ChairRule chair(YamlNode node, YamlSection body) {
+    if (node instanceof YamlNode.Text) {
+      return body.text(node)
+          .filter(text -> !text.text().equals("not set"))
+          .<ChairRule>map(text -> new ChairPost(post(text)))
+          .orElse(new ChairNotSet());
+    }
+    return YamlSection.read(node, known.defects(), this::chairIn);
+  }
+
+  private ChairRule chairIn(YamlSection section) {
+    rule = Optional.of(known.rules().of(section));
+    ChairRule chair = chairOf(section);
+    ChairRule both = section.has("vice") ? new ChairWithVice(chair, vice(section)) : chair;
+    return KeywordSet.IF_AWAY.of(section.optionalText("if away"), known.defects())
+        ? new ChairAlone(both)
+        : both;
+  }
+
+  /** Parses the vice-chair, which is either a post or an agency's representative. */
+  private ChairRule vice(YamlSection section) {
+    return section
+        .required("vice")
+        .flatMap(section::text)
+        .<ChairRule>map(
+            id ->
+                known.names().has(SymbolKind.AGENCY, id.text())
+                    ? new ChairOf(id.text())
+                    : new ChairPost(post(id)))
+        .orElse(new ChairNotSet());
+  }
+
+  private ChairRule chairOf(YamlSection section) {
+    if (section.has("post")) {
+      return new ChairPost(post(section, "post"));
+    }
+    if (section.has("one of")) {
+      return new ChairOneOf(
+          section.texts("one of").stream().map(this::post).toList(), term(section));
+    }
+    return section.has("rotates") ? rotates(section) : byCase(section);
+  }
+
+  private ChairRule byCase(YamlSection section) {
+    List<ChairByCase.Line> lines =
+        section.items("by case").stream()
+            .map(node -> YamlSection.read(node, known.defects(), this::line))
+            .toList();
+    return new ChairByCase(lines, post(section, "otherwise"));
+  }
+
+  private ChairByCase.Line line(YamlSection section) {
+    if (!section.has("when")) {
+      section.reportError(Kind.MISSING, "when");
+    }
+    return new ChairByCase.Line(
+        new CriterionParser(known)
+            .parseOptional(section, "when")
+            .orElse(new Criterion.All(List.of())),
+        post(section, "post"));
+  }
+
+  private ChairRule rotates(YamlSection section) {
+    List<ChairTurn> turns = section.texts("rotates").stream().map(this::turn).toList();
+    ChairTerm.Ends ends = KeywordSet.ENDS.of(section.optionalText("ends"), known.defects());
+    boolean passes = section.flag("interest passes it on", false);
+    LocalDate since =
+        section
+            .required("since")
+            .flatMap(section::text)
+            .map(t -> FrameworkDateParser.parse(t, known.defects()))
+            .orElse(LocalDate.EPOCH);
+    Period every =
+        section
+            .required("every")
+            .flatMap(section::text)
+            .map(this::period)
+            .orElse(Period.ofYears(1));
+    return turns.isEmpty()
+        ? new ChairNotSet()
+        : new ChairRotates(turns, every, since, ends, passes);
+  }
+
+  /** Parses one turn of a rotating chair: an agency or a post. */
+  private ChairTurn turn(YamlNode.Text id) {
+    return known.names().has(SymbolKind.POST, id.text())
+        ? ChairTurn.ofPost(id.text())
+        : ChairTurn.ofAgency(known.names().check(SymbolKind.AGENCY, id));
+  }
+
+  private Optional<ChairTerm> term(YamlSection section) {
+    Optional<LocalDate> since =
+        section.optionalText("since").map(t -> FrameworkDateParser.parse(t, known.defects()));
+    ChairTerm.Ends ends = KeywordSet.ENDS.of(section.optionalText("ends"), known.defects());
+    if (!section.has("for") && (section.has("since") || section.has("ends"))) {
+      section.reportError(Kind.MISSING, "for");
+    }
+    return section.optionalText("for").map(text -> new ChairTerm(period(text), since, ends));
+  }
+
+  private Period period(YamlNode.Text text) {
+    if (!text.text().matches("[1-9][0-9]? (year|month)s?")) {
+      known
+          .defects()
+          .add(text.place(), Kind.BAD_VALUE, text.text(), "years or months such as 1 year");
+      return Period.ofYears(1);
+    }
+    int count = Integer.parseInt(text.text().substring(0, text.text().indexOf(' ')));
+    return text.text().contains("year") ? Period.ofYears(count) : Period.ofMonths(count);
+  }
+
+  private String post(YamlSection section, String key) {
+    return section.required(key).flatMap(section::text).map(this::post).orElse("");
+  }
+
+  private String post(YamlNode.Text id) {
+    return known.names().check(SymbolKind.POST, id);
+  }
+}

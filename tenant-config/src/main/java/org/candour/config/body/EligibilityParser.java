@@ -1,0 +1,49 @@
+package org.candour.config.body;
+
+import java.util.Optional;
+import org.candour.body.Eligibility;
+import org.candour.body.Exclusion;
+import org.candour.config.part.CriterionParser;
+import org.candour.config.part.FrameworkParseContext;
+import org.candour.config.part.SymbolKind;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlSection;
+import org.candour.rule.Rule;
+
+/** Parses the conditions of an appointment: exclusions, required declarations and who appoints. */
+public final class EligibilityParser {
+  private final FrameworkParseContext known;
+
+  public EligibilityParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  public Eligibility eligibility(YamlSection section) {
+    return new Eligibility(
+        section.items("not if").stream()
+            .map(node -> YamlSection.read(node, known.defects(), this::exclusion))
+            .toList(),
+        section.texts("appointment asks").stream()
+            .map(id -> known.names().check(SymbolKind.APPOINTMENT_ASK, id))
+            .toList(),
+        section.texts("appointed by").stream()
+            .map(id -> known.names().check(SymbolKind.POST, id))
+            .toList());
+  }
+
+  private Exclusion exclusion(YamlSection section) {
+    Optional<Rule> rule = known.rules().optionalRule(section);
+    boolean deputies = section.flag("deputies only", false);
+    Optional<YamlNode.Text> tag = section.optionalText("works for");
+    return tag.isPresent()
+        ? new Exclusion.WorksForOne(
+            known.names().check(SymbolKind.TAG, tag.get()),
+            known.names().displayName(SymbolKind.TAG, tag.get().text()),
+            rule,
+            deputies)
+        : new Exclusion.Declared(
+            new CriterionParser(known, SymbolKind.APPOINTMENT_ASK).parseInline(section),
+            rule,
+            deputies);
+  }
+}

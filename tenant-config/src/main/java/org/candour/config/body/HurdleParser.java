@@ -1,0 +1,68 @@
+package org.candour.config.body;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.part.FrameworkParseContext;
+import org.candour.config.part.KeywordSet;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlSection;
+import org.candour.quorum.vote.Electorate;
+import org.candour.quorum.vote.Hurdle;
+import org.candour.quorum.vote.Hurdles;
+
+/** Parses weighted voting: the weight of each seat and the thresholds that a vote must reach. */
+final class HurdleParser {
+  private final FrameworkParseContext known;
+  private final Set<String> seats;
+
+  HurdleParser(FrameworkParseContext known, Set<String> seats) {
+    this.known = known;
+    this.seats = seats;
+  }
+
+  Hurdles hurdles(YamlSection section, Electorate voters) {
+    Map<String, Integer> weights = new LinkedHashMap<>();
+    section
+        .entries("weights", node -> section.text(node))
+        .forEach((seat, text) -> text.ifPresent(t -> weights.put(seat(seat, t), weight(t))));
+    List<Hurdle> hurdles =
+        section.items("hurdles").stream()
+            .map(node -> YamlSection.read(node, known.defects(), this::hurdle))
+            .toList();
+    if (hurdles.isEmpty()) {
+      section.reportError(Kind.NO_PARTS, "hurdles");
+    }
+    return new Hurdles(
+        voters,
+        weights,
+        KeywordSet.AMONG.of(section.required("share is").flatMap(section::text), known.defects()),
+        hurdles);
+  }
+
+  private Hurdle hurdle(YamlSection section) {
+    return new Hurdle(
+        new ThresholdParser(known).bar(section),
+        new SeatSelectorParser(known).seats(section),
+        KeywordSet.COUNTED.of(section.required("counts").flatMap(section::text), known.defects()));
+  }
+
+  private String seat(String id, YamlNode.Text at) {
+    if (!seats.contains(id)) {
+      known.names().reportUnresolved("seat", new YamlNode.Text(at.place(), id), seats);
+    }
+    return id;
+  }
+
+  private int weight(YamlNode.Text text) {
+    if (!text.text().matches("0|[1-9][0-9]{0,3}")) {
+      known
+          .defects()
+          .add(text.place(), Kind.BAD_VALUE, text.text(), "a whole number from 0 to 9999");
+      return 1;
+    }
+    return Integer.parseInt(text.text());
+  }
+}

@@ -1,0 +1,40 @@
+package org.candour.config.body;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.body.MeetingMode;
+import org.candour.body.MeetingProgramme;
+import org.candour.config.part.FrameworkParseContext;
+import org.candour.config.part.FrequencyParser;
+import org.candour.config.part.KeywordSet;
+import org.candour.config.tree.YamlSection;
+import org.candour.rule.Rule;
+
+/** Parses how often a body meets, given as one rule or a list of rules. */
+final class MeetingsParser {
+  private final FrameworkParseContext known;
+
+  MeetingsParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  List<MeetingProgramme> meetings(YamlSection body) {
+    return body.items("meetings").stream()
+        .flatMap(node -> YamlSection.read(node, known.defects(), this::programmes).stream())
+        .toList();
+  }
+
+  private List<MeetingProgramme> programmes(YamlSection section) {
+    Rule rule = known.rules().of(section);
+    FrequencyParser part = new FrequencyParser(known);
+    Optional<LocalDate> since = part.since(section);
+    Optional<MeetingMode> mode =
+        section
+            .optionalText("held")
+            .map(text -> KeywordSet.HELD.of(Optional.of(text), known.defects()));
+    return part.frequencies(section).stream()
+        .map(frequency -> new MeetingProgramme(rule, frequency, mode, since))
+        .toList();
+  }
+}

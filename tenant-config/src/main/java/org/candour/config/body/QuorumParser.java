@@ -1,0 +1,218 @@
+package org.candour.config.body;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.part.FrameworkParseContext;
+import org.candour.config.part.KeywordSet;
+import org.candour.config.part.SymbolKind;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlSection;
+import org.candour.quorum.AtLeast;
+import org.candour.quorum.CappedQuorum;
+import org.candour.quorum.CombinedQuorum;
+import org.candour.quorum.DifferentAgencies;
+import org.candour.quorum.EachOf;
+import org.candour.quorum.Quorum;
+import org.candour.quorum.QuorumNotSet;
+import org.candour.quorum.QuorumParty;
+import org.candour.quorum.RemoteAttendanceRule;
+import org.candour.quorum.Share;
+import org.candour.quorum.ShareOfFilled;
+import org.candour.quorum.Threshold;
+import org.candour.rule.Rule;
+
+/**
+ * Parses a body's quorum: either the required attendance, or "not set" with an optional
+ * recommendation.
+ */
+final class QuorumParser {
+  /** The value of {@code of} that counts distinct agencies instead of people. */
+  private static final String AGENCIES = "different agencies";
+
+  private final FrameworkParseContext known;
+  private Optional<Rule> rule = Optional.empty();
+
+  QuorumParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  /** Returns the rule of the parsed quorum; empty if none is set. */
+  Optional<Rule> rule() {
+    return rule;
+  }
+
+  /** Parses the quorum for a kind of business, if it has its own. */
+  Optional<Quorum> ofBusiness(YamlSection business) {
+    return business.subsection("quorum", this::quorumWithRule);
+  }
+
+  Quorum quorum(YamlSection body) {
+    Optional<YamlNode> recommended = body.node("recommended quorum");
+    Optional<YamlNode> declared = body.node("quorum");
+    if (declared.isPresent() && declared.get() instanceof YamlNode.Text text) {
+      if (!text.text().equals("not set")) {
+        known.defects().add(text.place(), Kind.BAD_VALUE, text.text(), "a quorum, or “not set”");
+      }
+      return recommended.map(this::recommendation).orElse(QuorumNotSet.silent());
+    }
+    if (declared.isEmpty()) {
+      body.reportMissingKey(
+          "quorum", Kind.QUORUM_NOT_SAID, known.names().displayName(SymbolKind.BODY, body.id()));
+    }
+    return declared
+        .map(node -> YamlSection.read(node, known.defects(), this::quorumWithRule))
+        .orElse(QuorumNotSet.silent());
+  }
+
+  private Quorum quorumWithRule(YamlSection section) {
+    rule = Optional.of(known.rules().of(section));
+    return quorumIn(section);
+  }
+
+  private QuorumNotSet recommendation(YamlNode node) {
+    return YamlSection.read(
+        node,
+        known.defects(),
+        s -> {
+          boolean adopted = s.flag("adopted", false);
+          if (!s.has("adopted")) {
+            s.reportError(Kind.MISSING, "adopted");
+          }
+          return new QuorumNotSet(Optional.of(quorumIn(s)), adopted);
+        });
+  }
+
+  private Quorum quorumIn(YamlSection section) {
+    RemoteAttendanceRule remote =
+        section
+            .optionalText("online")
+            .map(text -> KeywordSet.REMOTE.of(Optional.of(text), known.defects()))
+            .orElse(RemoteAttendanceRule.NOT_SAID);
+    return parts(section, remote);
+  }
+
+  /** Parses the requirements in a section. If there are several, all must be met. */
+  private Quorum parts(YamlSection section, RemoteAttendanceRule remote) {
+    List<Quorum> parts = new ArrayList<>();
+    List<QuorumParty> parties = section.texts("each of").stream().map(this::party).toList();
+    if (!parties.isEmpty()) {
+      parts.add(new EachOf(parties, remote));
+    }
+    if (section.has("at least") || section.has("more than")) {
+      parts.add(counted(section, remote));
+    }
+    section
+        .items("all of")
+        .forEach(
+            node ->
+                parts.add(YamlSection.read(node, known.defects(), part -> parts(part, remote))));
+    if (parts.isEmpty()) {
+      section.reportError(Kind.MISSING, "each of");
+    }
+    return parts.size() == 1
+        ? parts.get(0)
+        : parts.isEmpty() ? new EachOf(List.of(), remote) : new CombinedQuorum(parts);
+  }
+
+  private Quorum counted(YamlSection section, RemoteAttendanceRule remote) {
+    boolean share =
+        section.has("more than")
+            || section.optionalText("at least").map(ThresholdParser::isShare).orElse(false);
+    if (share) {
+      return new ShareOfFilled(
+          shareOf(section), new SeatSelectorParser(known).seats(section), remote);
+    }
+    int count = section.optionalText("at least").map(this::number).orElse(1);
+    if (section.optionalText("of").map(YamlNode.Text::text).equals(Optional.of(AGENCIES))) {
+      if (count < 2) {
+        section.reportError(Kind.NOT_TOGETHER, "at least: " + count, "of: " + AGENCIES);
+      }
+      return new DifferentAgencies(Math.max(2, count), remote);
+    }
+    return section.has("of whom at most")
+        ? capped(section, count, remote)
+        : new AtLeast(count, of(section), remote);
+  }
+
+  private Threshold shareOf(YamlSection section) {
+    Threshold bar = new ThresholdParser(known).bar(section);
+    section
+        .optionalText("more than")
+        .filter(text -> bar.whole() == 0)
+        .ifPresent(
+            text ->
+                known
+                    .defects()
+                    .add(text.place(), Kind.BAD_VALUE, text.text(), "a share such as half or 2/3"));
+    return bar;
+  }
+
+  private Optional<QuorumParty> of(YamlSection section) {
+    Optional<YamlNode.Text> seats = section.optionalText("of seats");
+    return seats.isPresent()
+        ? seats.map(this::seatParty)
+        : section.optionalText("of").map(this::party);
+  }
+
+  private QuorumParty seatParty(YamlNode.Text id) {
+    SeatSelectorParser seats = new SeatSelectorParser(known);
+    return QuorumParty.seat(seats.tag(id), seats.displayName(id));
+  }
+
+  /**
+   * Parses {@code of whom at most}. The phrase is ambiguous, so {@code share is} must state the
+   * interpretation.
+   */
+  private Quorum capped(YamlSection section, int count, RemoteAttendanceRule remote) {
+    Optional<YamlNode.Text> most = section.optionalText("of whom at most");
+    Share share = most.flatMap(this::share).orElse(Share.half());
+    QuorumParty who =
+        section
+            .required("in seats")
+            .flatMap(section::text)
+            .map(this::seatParty)
+            .orElse(QuorumParty.seat("", ""));
+    return new CappedQuorum(
+        count,
+        who,
+        share,
+        KeywordSet.CAPS.of(section.required("share is").flatMap(section::text), known.defects()),
+        remote);
+  }
+
+  private Optional<Share> share(YamlNode.Text text) {
+    String plain = text.text().equals("half") ? "1/2" : text.text();
+    if (plain.matches("[1-9]/[1-9]") && plain.charAt(0) < plain.charAt(2)) {
+      return Optional.of(new Share(plain.charAt(0) - '0', plain.charAt(2) - '0'));
+    }
+    known.defects().add(text.place(), Kind.BAD_VALUE, text.text(), "a share such as half or 2/3");
+    return Optional.empty();
+  }
+
+  private int number(YamlNode.Text text) {
+    if (!text.text().matches("[1-9][0-9]?")) {
+      known
+          .defects()
+          .add(
+              text.place(),
+              Kind.BAD_VALUE,
+              text.text(),
+              "a whole number from 1 to 99, or a share such as half or 2/3");
+      return 1;
+    }
+    return Integer.parseInt(text.text());
+  }
+
+  private QuorumParty party(YamlNode.Text id) {
+    Optional<SymbolKind> kind = known.names().owner(id);
+    String label = kind.map(k -> known.names().displayName(k, id.text())).orElse(id.text());
+    if (kind.isPresent() && kind.get() == SymbolKind.AGENCY) {
+      return QuorumParty.agency(id.text(), label);
+    }
+    return kind.isPresent() && kind.get() == SymbolKind.POST
+        ? QuorumParty.post(id.text(), "the " + label)
+        : QuorumParty.tagged(id.text(), label);
+  }
+}

@@ -1,0 +1,160 @@
+package org.candour.config.body;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.part.CriterionParser;
+import org.candour.config.part.FrameworkParseContext;
+import org.candour.config.part.KeywordSet;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlSection;
+import org.candour.quorum.vote.AllAye;
+import org.candour.quorum.vote.CastingVote;
+import org.candour.quorum.vote.Electorate;
+import org.candour.quorum.vote.Majority;
+import org.candour.quorum.vote.Unanimity;
+import org.candour.quorum.vote.Voting;
+import org.candour.quorum.vote.VotingNotSet;
+import org.candour.rule.Rule;
+import org.candour.rule.Sentence;
+
+/** Parses a body's voting method. The key is required, even if its value is "not set". */
+final class VotingParser {
+  private static final String AGREEMENT = "agreement of all present";
+  private static final String VOTING = "majority of those voting";
+  private final FrameworkParseContext known;
+  private final Set<String> seats;
+  private final Map<String, String> business;
+  private Optional<Rule> rule = Optional.empty();
+
+  /**
+   * Creates a parser for one body.
+   *
+   * @param seats the ids of its seats
+   * @param business the names of its kinds of business, by id
+   */
+  VotingParser(FrameworkParseContext known, Set<String> seats, Map<String, String> business) {
+    this.known = known;
+    this.seats = seats;
+    this.business = business;
+  }
+
+  /** Returns the rule of the parsed voting method; empty if none is set. */
+  Optional<Rule> rule() {
+    return rule;
+  }
+
+  /** Parses the voting method for a kind of business, if it has its own. */
+  Optional<Voting> ofBusiness(YamlSection business) {
+    return business.subsection("decides by", this::votingWithRule);
+  }
+
+  Voting voting(YamlSection body) {
+    Optional<Voting> recommended = body.subsection("recommended way to decide", this::recommended);
+    boolean adopted =
+        body.node("recommended way to decide").orElse(null) instanceof YamlNode.Keys keys
+            && keys.at("adopted").orElse(null) instanceof YamlNode.Text text
+            && text.text().equals("yes");
+    Optional<YamlNode> declared = body.required("decides by");
+    if (declared.isPresent() && declared.get() instanceof YamlNode.Keys) {
+      return YamlSection.read(declared.get(), known.defects(), this::votingWithRule);
+    }
+    declared
+        .flatMap(body::text)
+        .filter(text -> !text.text().equals("not set"))
+        .ifPresent(
+            t ->
+                known
+                    .defects()
+                    .add(t.place(), Kind.BAD_VALUE, t.text(), "a way to decide, or “not set”"));
+    return new VotingNotSet(recommended, adopted);
+  }
+
+  private Voting votingWithRule(YamlSection section) {
+    rule = Optional.of(known.rules().of(section));
+    return votingMethod(section);
+  }
+
+  private Voting recommended(YamlSection section) {
+    section.flag("adopted", false);
+    return votingMethod(section);
+  }
+
+  private Voting votingMethod(YamlSection section) {
+    Electorate voters = voters(section);
+    if (section.has("hurdles")) {
+      return new HurdleParser(known, seats).hurdles(section, voters);
+    }
+    Optional<YamlNode.Text> way = section.required("way").flatMap(section::text);
+    String words = way.map(YamlNode.Text::text).orElse(AGREEMENT);
+    Optional<YamlNode> casting = section.node("casting vote");
+    if (casting.isPresent()) {
+      return casting(casting.get(), words, voters);
+    }
+    return switch (words) {
+      case AGREEMENT -> new Unanimity(voters);
+      case VOTING -> new Majority(voters, Majority.Among.VOTING);
+      case "majority of those present" -> new Majority(voters, Majority.Among.PRESENT);
+      case "majority of the membership" -> new Majority(voters, Majority.Among.ELECTORATE);
+      case "all members in favour" -> new AllAye(voters);
+      default -> {
+        way.ifPresent(this::reportUnknownMethod);
+        yield new Unanimity(voters);
+      }
+    };
+  }
+
+  private Electorate voters(YamlSection section) {
+    SeatSelectorParser text = new SeatSelectorParser(known);
+    Electorate voters =
+        section
+            .optionalText("voters")
+            .map(id -> Electorate.seats(text.tag(id), text.displayName(id)))
+            .orElse(Electorate.members());
+    return section.flag("in the room only", false) ? voters.inTheRoom() : voters;
+  }
+
+  /** Parses a casting vote, which is valid only with a majority of those voting. */
+  private Voting casting(YamlNode node, String way, Electorate voters) {
+    if (!way.equals(VOTING)) {
+      known
+          .defects()
+          .add(node.place(), Kind.BAD_VALUE, "casting vote", "for this way: “" + VOTING + "”");
+    }
+    return YamlSection.read(
+        node,
+        known.defects(),
+        section ->
+            new CastingVote(
+                voters,
+                KeywordSet.CASTING.of(
+                    section.required("by").flatMap(section::text), known.defects()),
+                except(section),
+                new CriterionParser(known).parseOptional(section, "when")));
+  }
+
+  private Map<String, String> except(YamlSection section) {
+    Map<String, String> except = new LinkedHashMap<>();
+    for (YamlNode.Text id : section.texts("not on")) {
+      String name = business.get(id.text());
+      if (name == null) {
+        known.names().reportUnresolved("kind of business", id, business.keySet());
+      }
+      except.put(id.text(), Sentence.uncapitalise(name == null ? id.text() : name));
+    }
+    return except;
+  }
+
+  private void reportUnknownMethod(YamlNode.Text way) {
+    known
+        .defects()
+        .add(
+            way.place(),
+            Kind.NOT_ONE_OF,
+            way.text(),
+            "agreement of all present, majority of those voting, majority of those present,"
+                + " majority of the membership, all members in favour");
+  }
+}

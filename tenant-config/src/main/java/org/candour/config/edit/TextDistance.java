@@ -1,0 +1,66 @@
+package org.candour.config.edit;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Measures how much two documents differ in content, ignoring order, comments and line breaks. */
+public final class TextDistance {
+  private final Map<String, Optional<Object>> read = new HashMap<>();
+
+  private TextDistance() {}
+
+  /**
+   * Estimates which of several texts another was derived from, and returns the index of the
+   * closest. A tie goes to the first, or to the last among exact matches.
+   *
+   * @param made for each candidate, the derived text assuming that candidate was its base
+   */
+  public static int nearest(List<String> texts, List<String> made) {
+    TextDistance likeness = new TextDistance();
+    int nearest = 0;
+    int least = Integer.MAX_VALUE;
+    for (int i = 0; i < texts.size(); i++) {
+      int distance = likeness.distance(texts.get(i), made.get(i));
+      if (distance < least || distance == 0) {
+        least = distance;
+        nearest = i;
+      }
+    }
+    return nearest;
+  }
+
+  /** Counts the values found in only one of the texts, or the lines if either cannot be parsed. */
+  private int distance(String text, String other) {
+    if (text.equals(other)) {
+      return 0;
+    }
+    Optional<Object> first = read(text);
+    Optional<Object> second = read(other);
+    Map<String, Integer> balance = new HashMap<>();
+    if (first.isPresent() && second.isPresent()) {
+      count("", first.get(), 1, balance);
+      count("", second.get(), -1, balance);
+    } else {
+      text.lines().forEach(line -> balance.merge(line.strip(), 1, Integer::sum));
+      other.lines().forEach(line -> balance.merge(line.strip(), -1, Integer::sum));
+    }
+    return balance.values().stream().mapToInt(Math::abs).sum();
+  }
+
+  /** Parses a text without its release metadata, which says nothing about where it came from. */
+  private Optional<Object> read(String yaml) {
+    return read.computeIfAbsent(yaml, text -> YamlLayout.valueOf(ReleaseMetadata.strip(text)));
+  }
+
+  private static void count(String path, Object value, int step, Map<String, Integer> all) {
+    if (value instanceof Map<?, ?> keys) {
+      keys.forEach((key, child) -> count(path + "." + key, child, step, all));
+    } else if (value instanceof List<?> items) {
+      items.forEach(item -> count(path, item, step, all));
+    } else {
+      all.merge(path + "=" + value, step, Integer::sum);
+    }
+  }
+}

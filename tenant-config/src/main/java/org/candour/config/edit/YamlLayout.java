@@ -1,0 +1,234 @@
+package org.candour.config.edit;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.tree.BoundedYamlParser;
+import org.candour.config.tree.YamlNode;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+
+/** An index of a YAML document that maps the path of each node to its span in the source text. */
+public final class YamlLayout {
+  private final String yaml;
+  private final int[] offsets;
+  private final Map<String, YamlSpan> all = new LinkedHashMap<>();
+  private final Map<String, YamlSpan> above = new LinkedHashMap<>();
+  private final YamlSpan root;
+
+  private YamlLayout(String yaml) {
+    this.yaml = yaml;
+    this.offsets = offsets(yaml);
+    Iterator<Event> events =
+        new Parse(LoadSettings.builder().setCodePointLimit(BoundedYamlParser.MAX_BYTES).build())
+            .parseString(yaml)
+            .iterator();
+    this.root = part(next(events), "", Optional.empty(), false, events);
+    index(root);
+  }
+
+  /**
+   * Indexes a document; empty if it is invalid YAML or outside the subset that frameworks allow.
+   */
+  public static Optional<YamlLayout> of(String yaml) {
+    ErrorCollector defects = new ErrorCollector();
+    boolean valid =
+        BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), defects).isPresent()
+            && defects.hasNoErrors();
+    return valid ? Optional.of(new YamlLayout(yaml)) : Optional.empty();
+  }
+
+  /**
+   * Returns a document's value as parsed by {@link BoundedYamlParser}; empty if the document is
+   * invalid.
+   */
+  static Optional<Object> valueOf(String yaml) {
+    ErrorCollector defects = new ErrorCollector();
+    return BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), defects)
+        .filter(tree -> defects.hasNoErrors())
+        .map(tree -> value(tree.root()));
+  }
+
+  private static Object value(YamlNode node) {
+    if (node instanceof YamlNode.Text text) {
+      return text.text();
+    }
+    if (node instanceof YamlNode.Items items) {
+      return items.items().stream().map(YamlLayout::value).toList();
+    }
+    Map<String, Object> all = new LinkedHashMap<>();
+    ((YamlNode.Keys) node).entries().forEach((key, entry) -> all.put(key, value(entry.value())));
+    return all;
+  }
+
+  public boolean has(String path) {
+    return all.containsKey(path);
+  }
+
+  /** Returns the value at a path: a string, or a list or map of values. */
+  public Optional<Object> value(String path) {
+    return Optional.ofNullable(all.get(path)).map(YamlSpan::value);
+  }
+
+  /** Returns the source text of a node, including its key. */
+  public Optional<String> text(String path) {
+    return Optional.ofNullable(all.get(path))
+        .map(yamlSpan -> yaml.substring(yamlSpan.start(), yamlSpan.to()));
+  }
+
+  /** Returns the document with the source text of a node, including its key, replaced. */
+  public String with(String path, String lines) {
+    YamlSpan part = at(path);
+    return yaml.substring(0, part.start()) + lines + yaml.substring(part.to());
+  }
+
+  /** Returns the document with a node's key renamed. */
+  public String withKeyRenamed(String path, String name) {
+    YamlSpan.Key key = at(path).key().orElseThrow();
+    return yaml.substring(0, key.from()) + name + yaml.substring(key.to());
+  }
+
+  /** Returns every path, in document order. */
+  public List<String> paths() {
+    return List.copyOf(all.keySet());
+  }
+
+  String yaml() {
+    return yaml;
+  }
+
+  YamlSpan root() {
+    return root;
+  }
+
+  YamlSpan at(String path) {
+    return Optional.ofNullable(all.get(path))
+        .orElseThrow(() -> new IllegalArgumentException("nothing stands at " + path));
+  }
+
+  Optional<YamlSpan> parent(YamlSpan part) {
+    return Optional.ofNullable(above.get(part.path()));
+  }
+
+  private void index(YamlSpan part) {
+    all.put(part.path(), part);
+    for (YamlSpan yamlSpan : part.parts()) {
+      above.put(yamlSpan.path(), part);
+      index(yamlSpan);
+    }
+  }
+
+  /** Returns the next node or collection-end event, skipping stream and document events. */
+  private static Event next(Iterator<Event> events) {
+    Event event = events.next();
+    return event instanceof NodeEvent || event instanceof CollectionEndEvent ? event : next(events);
+  }
+
+  private YamlSpan part(
+      Event event,
+      String path,
+      Optional<YamlSpan.Key> key,
+      boolean within,
+      Iterator<Event> events) {
+    int from = offsetOf(event.getStartMark());
+    int to = offsetOf(event.getEndMark());
+    if (event instanceof CollectionStartEvent start) {
+      return start instanceof MappingStartEvent
+          ? keys(start, path, key, from, events)
+          : items(start, path, key, from, events);
+    }
+    ScalarEvent text = (ScalarEvent) event;
+    ScalarStyle style = text.getScalarStyle();
+    boolean block = style == ScalarStyle.LITERAL || style == ScalarStyle.FOLDED;
+    // The parser's end mark is after the line break.
+    int end = block ? from + yaml.substring(from, to).stripTrailing().length() : to;
+    return new YamlSpan(
+        path, key, from, end, within, YamlSpan.Kind.TEXT, style, text.getValue(), List.of());
+  }
+
+  private YamlSpan keys(
+      CollectionStartEvent start,
+      String path,
+      Optional<YamlSpan.Key> key,
+      int from,
+      Iterator<Event> events) {
+    List<YamlSpan> parts = new ArrayList<>();
+    Event event = next(events);
+    while (event instanceof ScalarEvent name) {
+      YamlSpan.Key otherKey =
+          new YamlSpan.Key(
+              name.getValue(), offsetOf(name.getStartMark()), offsetOf(name.getEndMark()));
+      String below = path.isEmpty() ? otherKey.name() : path + "." + otherKey.name();
+      parts.add(part(next(events), below, Optional.of(otherKey), start.isFlow(), events));
+      event = next(events);
+    }
+    return closed(start, path, key, from, YamlSpan.Kind.KEYS, parts, event);
+  }
+
+  private YamlSpan items(
+      CollectionStartEvent start,
+      String path,
+      Optional<YamlSpan.Key> key,
+      int from,
+      Iterator<Event> events) {
+    List<YamlSpan> parts = new ArrayList<>();
+    Event event = next(events);
+    while (!(event instanceof CollectionEndEvent)) {
+      String below = path + "[" + parts.size() + "]";
+      parts.add(part(event, below, Optional.empty(), start.isFlow(), events));
+      event = next(events);
+    }
+    return closed(start, path, key, from, YamlSpan.Kind.ITEMS, parts, event);
+  }
+
+  /**
+   * Ends a block collection at its last child, because the parser's end mark is after any trailing
+   * comments.
+   */
+  private YamlSpan closed(
+      CollectionStartEvent start,
+      String path,
+      Optional<YamlSpan.Key> key,
+      int from,
+      YamlSpan.Kind kind,
+      List<YamlSpan> parts,
+      Event end) {
+    int to =
+        start.isFlow() || parts.isEmpty()
+            ? offsetOf(end.getEndMark())
+            : parts.get(parts.size() - 1).to();
+    return new YamlSpan(path, key, from, to, start.isFlow(), kind, ScalarStyle.PLAIN, "", parts);
+  }
+
+  private int offsetOf(Optional<Mark> mark) {
+    return offsets[mark.orElseThrow().getIndex()];
+  }
+
+  /**
+   * Maps the parser's code point indexes to string indexes. Otherwise an emoji would shift every
+   * later offset.
+   */
+  private static int[] offsets(String yaml) {
+    int[] offsets = new int[yaml.codePointCount(0, yaml.length()) + 2];
+    int n = 0;
+    for (int at = 0; at < yaml.length(); at += Character.charCount(yaml.codePointAt(at))) {
+      offsets[n++] = at;
+    }
+    offsets[n] = yaml.length();
+    offsets[n + 1] = yaml.length();
+    return offsets;
+  }
+}

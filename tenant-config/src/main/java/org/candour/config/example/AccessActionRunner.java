@@ -1,0 +1,41 @@
+package org.candour.config.example;
+
+import java.time.LocalDate;
+import java.util.Map;
+import org.candour.criteria.Value;
+import org.candour.engine.involved.AccessRecord;
+import org.candour.journal.JournalEvent;
+import org.candour.tenancy.PersonId;
+
+/** Turns an example's case access action into a journal event and chooses who submits it. */
+record AccessActionRunner(ExampleCommand.Access act) {
+  private static final Map<String, Value> REASON =
+      Map.of(AccessRecord.REASON, new Value.Text("Invented."));
+
+  /**
+   * Submits the event. Users make their own requests and declarations; the business unit responds
+   * to them.
+   */
+  EngineReply of(ExampleActionRunner runner, ExampleAction deed) {
+    boolean self =
+        act.what().equals("asked")
+            || act.what().equals("conflict")
+            || act.what().equals("declared");
+    return runner.submit(
+        deed, self ? act.person() : runner.run().businessUnitMember(), toEvent(runner));
+  }
+
+  private JournalEvent toEvent(ExampleActionRunner runner) {
+    PersonId person = ExamplePeople.person(act.person());
+    LocalDate until = act.until().orElseGet(runner.run()::today);
+    return switch (act.what()) {
+      case "asked" -> new JournalEvent.AccessAsked(person, REASON);
+      case "given" -> new JournalEvent.AccessGiven(person, until, Map.of());
+      case "refused" -> new JournalEvent.AccessRefused(person, REASON);
+      case "ended" -> new JournalEvent.AccessEnded(person, Map.of());
+      case "conflict" -> new JournalEvent.ConflictDeclared(person, Map.of());
+      case "conflict ended" -> new JournalEvent.ConflictEnded(person, Map.of());
+      default -> new JournalEvent.DeclarationsMade(person, act.declarations());
+    };
+  }
+}

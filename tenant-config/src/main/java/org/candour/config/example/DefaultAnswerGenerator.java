@@ -1,0 +1,60 @@
+package org.candour.config.example;
+
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.candour.criteria.Facts;
+import org.candour.criteria.Value;
+import org.candour.form.Field;
+import org.candour.form.PathwayQuestion;
+import org.candour.time.OnDate;
+
+/** Supplies a default answer for each required question that an example omits. */
+record DefaultAnswerGenerator(Facts facts, LocalDate today) {
+
+  Map<String, Value> of(List<PathwayQuestion> asks, String option, ExampleCommand.Answers answers) {
+    Map<String, Value> all = new HashMap<>(answers.given());
+    for (PathwayQuestion ask : asks) {
+      String id = ask.field().id();
+      if (ask.rule().isPresent()
+          && ask.applies(option, facts)
+          && !all.containsKey(id)
+          && !answers.without().contains(id)
+          && !ask.isExcusedBy(all)
+          && ask.unlessAnswered().filter(answers.without()::contains).isEmpty()) {
+        all.put(id, facts.said(id).orElseGet(() -> answer(ask)));
+      }
+    }
+    return all;
+  }
+
+  private Value answer(PathwayQuestion ask) {
+    return ask.entries(facts)
+        .<Value>map(number -> new Value.Rows(Collections.nCopies(number, entry(ask.field()))))
+        .orElseGet(() -> answer(ask.field(), ask.mustBe()));
+  }
+
+  private Value answer(Field field, Set<String> mustBe) {
+    return switch (field.kind()) {
+      case YES_NO -> new Value.YesNo(mustBe.contains("yes"));
+      case CHOICE ->
+          new Value.Choice(
+              mustBe.stream()
+                  .findFirst()
+                  .orElseGet(() -> field.options().stream().findFirst().orElseThrow().id()));
+      case DAY, MOMENT -> new Value.Moment(new OnDate(today));
+      case NUMBER -> new Value.Whole(1);
+      case TEXT, NARRATIVE -> new Value.Text("Invented.");
+      case GROUP, CHRONOLOGY -> new Value.Rows(List.of(entry(field)));
+    };
+  }
+
+  private Map<String, Value> entry(Field group) {
+    Map<String, Value> entry = new HashMap<>();
+    group.parts().forEach(part -> entry.put(part.field().id(), answer(part.field(), Set.of())));
+    return entry;
+  }
+}

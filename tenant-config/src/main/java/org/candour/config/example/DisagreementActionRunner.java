@@ -1,0 +1,69 @@
+package org.candour.config.example;
+
+import java.util.Map;
+import java.util.Optional;
+import org.candour.criteria.Value;
+import org.candour.journal.JournalEvent;
+import org.candour.pathway.EscalationPath;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+
+/** Runs the actions that raise, escalate and settle a disagreement. */
+record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction deed) {
+
+  EngineReply run(ExampleCommand act) {
+    if (act instanceof ExampleCommand.Disagree disagree) {
+      return runner.submit(
+          deed,
+          runner.run().businessUnitMember(),
+          new JournalEvent.DisagreementRaised(
+              review(), disagree.step(), Map.of(), Optional.empty()));
+    }
+    return act instanceof ExampleCommand.Escalate escalate
+        ? escalate(escalate)
+        : settle((ExampleCommand.Settle) act);
+  }
+
+  /**
+   * Escalates on behalf of the current level's owner, to the next level unless the example names
+   * one.
+   */
+  private EngineReply escalate(ExampleCommand.Escalate escalate) {
+    ExampleRun run = runner.run();
+    int next =
+        run.step(runner.type(deed), escalate.step())
+            .ladder()
+            .flatMap(at -> at.next(run.facts()))
+            .map(EscalationPath.ReachedLevel::number)
+            .orElse(2);
+    int rung = escalate.rung().filter(r -> r.matches("[1-9]")).map(Integer::parseInt).orElse(next);
+    return runner.atMeeting(
+        deed,
+        escalate.meeting(),
+        new ExampleActionRunner.OwnedStep(
+            escalate.step(), resolver(runner.step(deed, escalate.step()))),
+        sitting ->
+            new JournalEvent.DisagreementEscalated(
+                review(), escalate.step(), rung, Map.of(), sitting));
+  }
+
+  private EngineReply settle(ExampleCommand.Settle settle) {
+    Step step = runner.step(deed, settle.step());
+    Map<String, Value> answers = runner.withDefaultAnswers(step, settle.option(), settle.answers());
+    return runner.atMeeting(
+        deed,
+        settle.meeting(),
+        new ExampleActionRunner.OwnedStep(settle.step(), resolver(step)),
+        sitting ->
+            new JournalEvent.DisagreementSettled(
+                review(), settle.step(), settle.option(), answers, sitting, Optional.empty()));
+  }
+
+  private Optional<Owner> resolver(Step step) {
+    return runner.run().resolver(runner.type(deed), step);
+  }
+
+  private String review() {
+    return runner.review(deed);
+  }
+}

@@ -1,0 +1,24 @@
+package org.candour.config.example;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.config.defect.SourceLocation;
+import org.candour.time.EventTime;
+
+/**
+ * One action in an example.
+ *
+ * @param at when it is performed and recorded; empty for the time of the previous action
+ * @param by who performs it; empty for a person who owns it
+ * @param happened when it took place, if it is reported afterwards
+ * @param why the reason given for overriding a rule
+ * @param review the review type; empty for the example's own
+ */
+record ExampleAction(
+    SourceLocation place,
+    Optional<Instant> at,
+    Optional<String> by,
+    Optional<EventTime> happened,
+    Optional<String> why,
+    Optional<String> review,
+    ExampleCommand act) {}

@@ -1,0 +1,271 @@
+package org.candour.config.example;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.candour.body.AttendanceClass;
+import org.candour.body.MeetingMode;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlSection;
+import org.candour.form.Option;
+import org.candour.form.PathwayQuestion;
+import org.candour.pathway.DecisionOption;
+import org.candour.pathway.EndorsementOutcome;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.quorum.vote.Ballot;
+
+/** Parses one action in an example. The key that is present determines the kind of action. */
+record ExampleActionParser(ExampleParseContext readers, Optional<String> defaultReview) {
+  private static final Map<String, Ballot> BALLOTS =
+      Map.of("in favour", Ballot.AYE, "against", Ballot.NO);
+  private static final Map<String, ExampleCommand.Part> PARTS =
+      Map.of(
+          "in the room", new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM),
+          "remote", new ExampleCommand.Part(Optional.empty(), MeetingMode.REMOTE),
+          "deputy",
+              new ExampleCommand.Part(Optional.of(AttendanceClass.DEPUTY), MeetingMode.IN_ROOM),
+          "invited",
+              new ExampleCommand.Part(Optional.of(AttendanceClass.INVITEE), MeetingMode.IN_ROOM),
+          "in attendance",
+              new ExampleCommand.Part(
+                  Optional.of(AttendanceClass.IN_ATTENDANCE), MeetingMode.IN_ROOM),
+          "presenting",
+              new ExampleCommand.Part(Optional.of(AttendanceClass.PRESENTER), MeetingMode.IN_ROOM));
+
+  ExampleAction parse(YamlSection section) {
+    Optional<String> review =
+        readers.optionalReference(
+            section, "review", "review", readers.framework().reviews().keySet());
+    return new ExampleAction(
+        section.place(),
+        readers.moment(section, "at"),
+        section.optionalText("by").map(YamlNode.Text::text),
+        readers.time(section, "happened", ExampleDateParser::when),
+        section.optionalText("why").map(YamlNode.Text::text),
+        review,
+        act(section, review.or(() -> defaultReview)));
+  }
+
+  private ExampleCommand act(YamlSection section, Optional<String> review) {
+    if (section.has("refer")) {
+      return refer(section);
+    }
+    if (section.has("facts")) {
+      return new ExampleCommand.Say(readers.values(section, "facts", readers.framework().facts()));
+    }
+    if (section.has("involve")) {
+      return new ExampleCommand.Involve(
+          readers.set(section, "involve", "agency", readers.framework().agencies().keySet()));
+    }
+    if (section.has("appoint")) {
+      return new ExampleCommand.Appoint(
+          new ExampleAppointmentParser(readers).of(section.text("appoint"), section),
+          readers.values(section, "answers", readers.framework().appointmentAsks()));
+    }
+    if (section.has("meet")) {
+      String body = readers.requiredReference(section, "meet", "body", bodies());
+      return new ExampleCommand.Meet(body, meeting(section));
+    }
+    return ofStep(section, review);
+  }
+
+  private ExampleCommand ofStep(YamlSection section, Optional<String> review) {
+    if (section.has("do")) {
+      Optional<Step> step = step(section, "do", review);
+      return new ExampleCommand.Do(
+          id(step),
+          readers.optionalReference(section, "answer", "answer", answers(step)),
+          readers.optionalReference(
+              section, "agency", "agency", readers.framework().agencies().keySet()),
+          answers(section, asks(step)));
+    }
+    if (section.has("decide")) {
+      Optional<Step> step = step(section, "decide", review);
+      return new ExampleCommand.Decide(
+          id(step),
+          readers.requiredReference(section, "option", "option", options(step)),
+          optionalMeeting(section),
+          answers(section, asks(step)));
+    }
+    if (section.has("endorse")) {
+      Optional<Step> step = step(section, "endorse", review);
+      return new ExampleCommand.Endorse(
+          id(step),
+          readers.requiredReference(section, "outcome", "outcome", outcomes(step)),
+          answers(section, asks(step)));
+    }
+    return others(section, review);
+  }
+
+  private ExampleCommand others(YamlSection section, Optional<String> review) {
+    if (section.has("settle")) {
+      Optional<Step> step = step(section, "settle", review);
+      return new ExampleCommand.Settle(
+          id(step),
+          readers.requiredReference(section, "option", "option", options(step)),
+          optionalMeeting(section),
+          answers(section, asks(step)));
+    }
+    if (section.has("escalate")) {
+      return new ExampleCommand.Escalate(
+          id(step(section, "escalate", review)),
+          section.optionalText("rung").map(YamlNode.Text::text),
+          optionalMeeting(section));
+    }
+    if (section.has("disagree")) {
+      return new ExampleCommand.Disagree(id(step(section, "disagree", review)));
+    }
+    if (section.has("extend")) {
+      Optional<Step> step = step(section, "extend", review);
+      return new ExampleCommand.Extend(
+          id(step),
+          readers.requiredReference(section, "limit", "rule", readers.framework().rules().keySet()),
+          readers.day(section, "until"));
+    }
+    if (section.has("plan")) {
+      return new ExampleCommand.Plan(
+          id(step(section, "plan", review)), readers.day(section, "for"));
+    }
+    if (section.has("reach")) {
+      return new ExampleCommand.Reach(
+          id(step(section, "reach", review)), readers.texts(section, "taking"));
+    }
+    return new NonReviewActionParser(readers).parse(section);
+  }
+
+  private ExampleCommand refer(YamlSection section) {
+    String type =
+        readers.requiredReference(
+            section, "refer", "review", readers.framework().reviews().keySet());
+    List<PathwayQuestion> asks =
+        readers
+            .review(Optional.of(type))
+            .map(ReviewType::referral)
+            .map(ReviewType.Referral::asks)
+            .orElse(List.of());
+    return new ExampleCommand.Refer(
+        type,
+        readers.optionalReference(
+            section, "agency", "agency", readers.framework().agencies().keySet()),
+        answers(section, asks));
+  }
+
+  private ExampleCommand.Answers answers(YamlSection section, List<PathwayQuestion> asks) {
+    return new ExampleCommand.Answers(
+        readers.values(section, "answers", ExampleParseContext.fields(asks)),
+        readers.set(section, "without", "question", ExampleParseContext.fields(asks).keySet()));
+  }
+
+  private Optional<ExampleCommand.Meeting> optionalMeeting(YamlSection section) {
+    return section.has("present") ? Optional.of(meeting(section)) : Optional.empty();
+  }
+
+  private ExampleCommand.Meeting meeting(YamlSection section) {
+    return new ExampleCommand.Meeting(
+        present(section),
+        readers.set(section, "against"),
+        readers.set(section, "abstains"),
+        readers.set(section, "silent"),
+        readers.set(section, "interests"),
+        section.optionalText("chair").map(YamlNode.Text::text),
+        section.optionalText("business").map(YamlNode.Text::text),
+        section.flag("votes", false),
+        casting(section));
+  }
+
+  /** Parses the chair's casting vote. */
+  private Optional<Ballot> casting(YamlSection section) {
+    Optional<YamlNode.Text> text = section.optionalText("casting vote");
+    Optional<Ballot> ballot = text.map(YamlNode.Text::text).map(BALLOTS::get);
+    text.filter(t -> ballot.isEmpty())
+        .ifPresent(
+            t ->
+                readers
+                    .defects()
+                    .add(
+                        t.place(),
+                        Kind.NOT_ONE_OF,
+                        t.text(),
+                        String.join(", ", new TreeSet<>(BALLOTS.keySet())),
+                        readers.defects().nearest(t.text(), BALLOTS.keySet())));
+    return ballot;
+  }
+
+  private Map<String, ExampleCommand.Part> present(YamlSection section) {
+    Map<String, ExampleCommand.Part> present = new LinkedHashMap<>();
+    Optional<YamlNode> node = section.required("present");
+    if (node.isPresent() && node.get() instanceof YamlNode.Keys keys) {
+      keys.entries().forEach((who, entry) -> present.put(who, part(section, entry.value())));
+    } else {
+      readers
+          .set(section, "present")
+          .forEach(
+              who ->
+                  present.put(who, new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM)));
+    }
+    return present;
+  }
+
+  private ExampleCommand.Part part(YamlSection section, YamlNode node) {
+    Optional<YamlNode.Text> text = section.text(node);
+    ExampleCommand.Part part = text.map(YamlNode.Text::text).map(PARTS::get).orElse(null);
+    if (part == null) {
+      text.ifPresent(
+          t ->
+              readers
+                  .defects()
+                  .add(
+                      t.place(),
+                      Kind.NOT_ONE_OF,
+                      t.text(),
+                      String.join(", ", PARTS.keySet()),
+                      readers.defects().nearest(t.text(), PARTS.keySet())));
+      return new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM);
+    }
+    return part;
+  }
+
+  private Set<String> bodies() {
+    return readers.framework().bodies().keySet();
+  }
+
+  private Optional<Step> step(YamlSection section, String key, Optional<String> review) {
+    Set<String> steps = new LinkedHashSet<>();
+    readers.review(review).ifPresent(reviewType -> steps.addAll(reviewType.byId().keySet()));
+    readers.framework().ofCase().ifPresent(reviewType -> steps.addAll(reviewType.byId().keySet()));
+    String id = readers.requiredReference(section, key, "step", steps);
+    return readers.step(review, id);
+  }
+
+  private static String id(Optional<Step> step) {
+    return step.map(Step::id).orElse("");
+  }
+
+  private static List<PathwayQuestion> asks(Optional<Step> step) {
+    return step.map(Step::asks).orElse(List.of());
+  }
+
+  private static List<String> answers(Optional<Step> step) {
+    return step.filter(Step.Obligation.class::isInstance)
+        .map(s -> ((Step.Obligation) s).answers().stream().map(Option::id).toList())
+        .orElse(List.of());
+  }
+
+  private static List<String> options(Optional<Step> step) {
+    return step.filter(Step.Decision.class::isInstance)
+        .map(s -> ((Step.Decision) s).options().stream().map(DecisionOption::id).toList())
+        .orElse(List.of());
+  }
+
+  private static List<String> outcomes(Optional<Step> step) {
+    return step.filter(Step.Endorsement.class::isInstance)
+        .map(s -> ((Step.Endorsement) s).outcomes().stream().map(EndorsementOutcome::id).toList())
+        .orElse(List.of());
+  }
+}

@@ -1,0 +1,306 @@
+package org.candour.config.example;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.candour.criteria.Value;
+import org.candour.engine.ruling.Ruling;
+import org.candour.form.PathwayQuestion;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.Sitting;
+import org.candour.pathway.Owner;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.pathway.TimeLimit;
+import org.candour.tenancy.PersonId;
+import org.candour.time.OnDate;
+
+/** Runs an example's actions one at a time, each by default as a person who owns it. */
+record ExampleActionRunner(ExampleRun run, Example example) {
+
+  /** Runs one action and returns the engine's response. */
+  EngineReply perform(ExampleAction deed) {
+    run.advanceTo(deed.at());
+    ExampleCommand act = deed.act();
+    if (act instanceof ExampleCommand.Refer refer) {
+      return refer(deed, refer);
+    }
+    if (act instanceof ExampleCommand.Say say) {
+      return submit(deed, run.businessUnitMember(), new JournalEvent.FactsRecorded(say.facts()));
+    }
+    if (act instanceof ExampleCommand.Involve involve) {
+      return submit(
+          deed,
+          run.businessUnitMember(),
+          new JournalEvent.AgenciesNamed(review(deed), involve.agencies()));
+    }
+    if (act instanceof ExampleCommand.Appoint appoint) {
+      return EngineReply.of(run.appoint(appoint.appointment(), appoint.declared(), deed.why()));
+    }
+    if (act instanceof ExampleCommand.Meet meet) {
+      return new ExampleMeetingRunner(run)
+          .meet(meet, new org.candour.criteria.Facts(example.facts()));
+    }
+    if (act instanceof ExampleCommand.Hold hold) {
+      run.recordMeetings(hold.meetings());
+      return EngineReply.empty();
+    }
+    if (act instanceof ExampleCommand.Fulfil fulfil) {
+      run.fulfil(fulfil.done());
+      return EngineReply.empty();
+    }
+    if (act instanceof ExampleCommand.Occur occur) {
+      run.came(occur.occasion(), occur.on().orElseGet(run::today));
+      return EngineReply.empty();
+    }
+    if (act instanceof ExampleCommand.Access access) {
+      return new AccessActionRunner(access).of(this, deed);
+    }
+    return act instanceof ExampleCommand.Look ? EngineReply.empty() : onStep(deed, act);
+  }
+
+  private EngineReply onStep(ExampleAction deed, ExampleCommand act) {
+    if (act instanceof ExampleCommand.Do otherDo) {
+      return completeDuty(deed, otherDo);
+    }
+    if (act instanceof ExampleCommand.Decide decide) {
+      return decide(deed, decide);
+    }
+    if (act instanceof ExampleCommand.Endorse endorse) {
+      Step step = step(deed, endorse.step());
+      return submitAsOwner(
+          deed,
+          step.owner(),
+          new JournalEvent.EndorsementGiven(
+              review(deed),
+              endorse.step(),
+              endorse.outcome(),
+              withDefaultAnswers(step, endorse.outcome(), endorse.answers())));
+    }
+    if (act instanceof ExampleCommand.Reach reach) {
+      new PrerequisiteRunner(this, deed, reach).reach();
+      return EngineReply.empty();
+    }
+    return others(deed, act);
+  }
+
+  private EngineReply others(ExampleAction deed, ExampleCommand act) {
+    if (act instanceof ExampleCommand.Plan plan) {
+      return submit(deed, run.businessUnitMember(), plan(deed, plan));
+    }
+    if (act instanceof ExampleCommand.Extend extend) {
+      Step step = step(deed, extend.step());
+      return extender(step, extend.rule())
+          .map(owner -> submitAsOwner(deed, owner, extended(deed, step, extend)))
+          .orElseGet(() -> submit(deed, run.businessUnitMember(), extended(deed, step, extend)));
+    }
+    return new DisagreementActionRunner(this, deed).run(act);
+  }
+
+  private JournalEvent extended(ExampleAction deed, Step step, ExampleCommand.Extend extend) {
+    return new JournalEvent.Extended(
+        review(deed, step),
+        extend.step(),
+        extend.rule(),
+        extend.until(),
+        Map.of("reason", new Value.Text("Invented.")));
+  }
+
+  /**
+   * Submits an event as its owner. If the owner is a body and the only objection is that one member
+   * cannot act for it, the business unit reports the event instead, unless the example names the
+   * actor.
+   */
+  private EngineReply submitAsOwner(ExampleAction deed, Owner owner, JournalEvent event) {
+    String actor = deed.by().orElseGet(() -> run.holderOf(owner));
+    Ruling ruling = run.submit(deed, actor, List.of(event));
+    boolean alone =
+        deed.by().isEmpty()
+            && owner instanceof Owner.OfBody
+            && ruling instanceof Ruling.Refused refused
+            && refused.reasons().stream()
+                .allMatch(reason -> reason.field().equals(Optional.of("attendance")));
+    return alone
+        ? EngineReply.of(run.submitAsReport(deed, run.businessUnitMember(), event))
+        : EngineReply.of(ruling);
+  }
+
+  /** A step and its owner. */
+  record OwnedStep(String step, Optional<Owner> by) {}
+
+  /**
+   * Submits an event at a meeting if the owner is a body and the example lists the attendees;
+   * otherwise as a person who owns it.
+   */
+  EngineReply atMeeting(
+      ExampleAction deed,
+      Optional<ExampleCommand.Meeting> meeting,
+      OwnedStep owed,
+      Function<Optional<Sitting>, JournalEvent> what) {
+    return meeting.isPresent() && owed.by().orElse(null) instanceof Owner.OfBody body
+        ? new ExampleMeetingRunner(run)
+            .hold(
+                deed,
+                new ExampleMeetingRunner.Item(review(deed), owed.step(), body.body()),
+                meeting.get(),
+                sitting -> what.apply(Optional.of(sitting)))
+        : submit(
+            deed,
+            owed.by().map(run::holderOf).orElseGet(run::businessUnitMember),
+            what.apply(Optional.empty()));
+  }
+
+  /** Plans a body's decision for a meeting, and any other step for a date. */
+  private JournalEvent plan(ExampleAction deed, ExampleCommand.Plan plan) {
+    Step step = step(deed, plan.step());
+    OnDate on = new OnDate(plan.on());
+    Optional<Owner> decides =
+        step instanceof Step.Decision
+            ? run.step(type(deed), plan.step()).takenBy(run.facts())
+            : Optional.empty();
+    return decides.orElse(null) instanceof Owner.OfBody body
+        ? new JournalEvent.SittingPlanned(
+            review(deed), plan.step(), body.body(), "planned", "planned", on, Map.of())
+        : new JournalEvent.DayPlanned(review(deed, step), plan.step(), on);
+  }
+
+  private EngineReply refer(ExampleAction deed, ExampleCommand.Refer refer) {
+    ReviewType type =
+        Optional.ofNullable(run.framework().reviews().get(refer.type()))
+            .orElseThrow(() -> new InvalidExampleException("There is no such review."));
+    List<JournalEvent> what = new ArrayList<>();
+    if (!run.isCaseOpened()) {
+      what.add(new JournalEvent.CaseOpened("EX-2026-0001"));
+      what.add(new JournalEvent.FactsRecorded(example.facts()));
+    }
+    String by = deed.by().orElseGet(() -> referrer(type));
+    String agency =
+        refer
+            .agency()
+            .or(() -> run.agencyOf(by))
+            .orElseGet(() -> run.framework().agencies().keySet().iterator().next());
+    org.candour.criteria.Facts facts =
+        run.isCaseOpened() ? run.facts() : new org.candour.criteria.Facts(example.facts());
+    what.add(
+        new JournalEvent.ReviewOpened(
+            run.review(refer.type()),
+            refer.type(),
+            agency,
+            new DefaultAnswerGenerator(facts, run.today())
+                .of(type.referral().asks(), "", refer.answers())));
+    return submit(deed, by, what);
+  }
+
+  private String referrer(ReviewType type) {
+    return type.referral().by().stream()
+        .findFirst()
+        .map(run::holderOf)
+        .orElse(run.businessUnitMember());
+  }
+
+  private EngineReply completeDuty(ExampleAction deed, ExampleCommand.Do otherDo) {
+    Step step = step(deed, otherDo.step());
+    boolean each = step.owner() instanceof Owner.ByAgency;
+    Optional<String> agency =
+        each && otherDo.agency().isEmpty() ? deed.by().flatMap(run::agencyOf) : otherDo.agency();
+    Optional<String> answer = otherDo.answer().or(() -> firstAnswer(step));
+    return submit(
+        deed,
+        agency.orElseGet(() -> run.holderOf(step.owner())),
+        new JournalEvent.StepDone(
+            review(deed, step),
+            otherDo.step(),
+            agency,
+            answer,
+            withDefaultAnswers(step, answer.orElse(""), otherDo.answers()),
+            author(step)));
+  }
+
+  /** Names a colleague as the author of a return that must be approved before it is sent. */
+  private static Optional<PersonId> author(Step step) {
+    return step instanceof Step.Obligation duty && duty.agreedFirst()
+        ? Optional.of(new PersonId("colleague"))
+        : Optional.empty();
+  }
+
+  private static Optional<String> firstAnswer(Step step) {
+    return step instanceof Step.Obligation duty
+        ? duty.answers().stream().map(org.candour.form.Option::id).findFirst()
+        : Optional.empty();
+  }
+
+  private EngineReply decide(ExampleAction deed, ExampleCommand.Decide decide) {
+    Step step = step(deed, decide.step());
+    Map<String, Value> answers = withDefaultAnswers(step, decide.option(), decide.answers());
+    return atMeeting(
+        deed,
+        decide.meeting(),
+        new OwnedStep(decide.step(), Optional.of(step.owner())),
+        sitting ->
+            new JournalEvent.DecisionMade(
+                review(deed), decide.step(), decide.option(), answers, sitting, Optional.empty()));
+  }
+
+  private Optional<Owner> extender(Step step, String rule) {
+    return step.limits().stream()
+        .filter(limit -> limit.rule().id().value().equals(rule))
+        .flatMap(limit -> limit.extension().stream())
+        .map(TimeLimit.Extension::by)
+        .flatMap(List::stream)
+        .findFirst();
+  }
+
+  /** Looks up a step in the current framework, from which it may have been removed. */
+  Step step(ExampleAction deed, String id) {
+    return ofCase(id)
+        .or(
+            () ->
+                Optional.ofNullable(run.framework().reviews().get(type(deed)))
+                    .flatMap(type -> type.step(id)))
+        .orElseThrow(() -> new InvalidExampleException("There is no step “" + id + "”."));
+  }
+
+  String type(ExampleAction deed) {
+    return deed.review()
+        .or(example::review)
+        .orElseThrow(
+            () ->
+                new InvalidExampleException("The example does not say which review it is about."));
+  }
+
+  String review(ExampleAction deed) {
+    return run.review(type(deed));
+  }
+
+  /** Returns the id of the step's review, or the case's own marker for a case duty. */
+  private String review(ExampleAction deed, Step step) {
+    return ofCase(step.id()).isPresent() ? ReviewType.OF_CASE : review(deed);
+  }
+
+  private Optional<Step> ofCase(String step) {
+    return run.framework().ofCase().flatMap(itself -> itself.step(step));
+  }
+
+  Map<String, Value> withDefaultAnswers(Step step, String option, ExampleCommand.Answers answers) {
+    List<PathwayQuestion> asks = step.asks();
+    Map<String, Value> all =
+        new DefaultAnswerGenerator(run.facts(), run.today()).of(asks, option, answers);
+    Set<String> asked = new HashSet<>();
+    asks.forEach(ask -> asked.add(ask.field().id()));
+    all.keySet().retainAll(asked);
+    return all;
+  }
+
+  EngineReply submit(ExampleAction deed, String defaultActor, JournalEvent event) {
+    return submit(deed, defaultActor, List.of(event));
+  }
+
+  private EngineReply submit(ExampleAction deed, String defaultActor, List<JournalEvent> what) {
+    Ruling ruling = run.submit(deed, deed.by().orElse(defaultActor), what);
+    return EngineReply.of(ruling);
+  }
+}

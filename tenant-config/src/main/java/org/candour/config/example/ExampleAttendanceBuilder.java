@@ -1,0 +1,137 @@
+package org.candour.config.example;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.body.AttendanceClass;
+import org.candour.body.Attendee;
+import org.candour.body.Body;
+import org.candour.body.MeetingMode;
+import org.candour.body.SeatOffer;
+import org.candour.body.SeatResolver;
+import org.candour.criteria.Facts;
+import org.candour.framework.Constitution;
+import org.candour.quorum.vote.Ballot;
+import org.candour.quorum.vote.Vote;
+import org.candour.quorum.vote.VotingNotSet;
+
+/** Builds the attendees, seats and votes for an example's meetings. */
+record ExampleAttendanceBuilder(ExampleRun run) {
+  /**
+   * Returns member if the person is eligible, otherwise deputy. Falls back to member, which the
+   * engine then refuses.
+   */
+  AttendanceClass attendanceClass(String who, Body body) {
+    return offers(who, body, run.facts()).stream()
+        .map(SeatOffer::as)
+        .sorted()
+        .findFirst()
+        .orElse(AttendanceClass.MEMBER);
+  }
+
+  private List<SeatOffer> offers(String who, Body body, Facts facts) {
+    return seating(body).of(ExamplePeople.person(who), who, run.today(), facts).offers();
+  }
+
+  SeatResolver seating(Body body) {
+    return new SeatResolver(run.framework().register(), body, run.appointments());
+  }
+
+  List<Attendee> attendees(String who, ExampleCommand.Part part, Body body, Facts facts) {
+    Set<String> posts = run.appointments().postsOf(ExamplePeople.person(who), run.today());
+    AttendanceClass as = part.as().orElseGet(() -> attendanceClass(who, body));
+    List<Attendee> seated =
+        as.seated()
+            ? offers(who, body, facts).stream()
+                .filter(offer -> offer.as() == as)
+                .map(o -> o.toAttendee(posts, part.mode(), who, run.framework().register()))
+                .toList()
+            : List.of();
+    return seated.isEmpty()
+        ? List.of(
+            Attendee.guest(
+                ExamplePeople.person(who),
+                run.agencyOf(who),
+                as.seated() ? AttendanceClass.INVITEE : as,
+                part.mode(),
+                who))
+        : seated;
+  }
+
+  /** Builds the votes. Every seated attendee votes in favour unless the example says otherwise. */
+  List<Vote> votes(
+      ExampleCommand.Meeting meeting, List<Attendee> present, Constitution constitution) {
+    boolean asked =
+        meeting.votes()
+            || !meeting.against().isEmpty()
+            || !(constitution.voting() instanceof VotingNotSet);
+    if (!asked) {
+      return List.of();
+    }
+    List<Vote> votes = new ArrayList<>();
+    for (Attendee attendee : present) {
+      String who = attendee.person().value();
+      if (attendee.seat().isPresent()
+          && !meeting.silent().contains(who)
+          && votes.stream().noneMatch(v -> v.person().equals(attendee.person()))
+          && (attendee.terms().votes() || meeting.votes())) {
+        votes.add(new Vote(attendee.person(), attendee.seat().get(), ballot(meeting, who)));
+      }
+    }
+    meeting
+        .chair()
+        .ifPresent(
+            chair ->
+                meeting
+                    .casting()
+                    .ifPresent(
+                        ballot -> votes.add(Vote.casting(ExamplePeople.person(chair), ballot))));
+    return votes;
+  }
+
+  private static Ballot ballot(ExampleCommand.Meeting meeting, String who) {
+    return meeting.against().contains(who)
+        ? Ballot.NO
+        : meeting.abstain().contains(who) ? Ballot.ABSTAIN : Ballot.AYE;
+  }
+
+  /** Returns a meeting of the body with a member in every filled place. */
+  ExampleCommand.Meeting fullAttendance(Body body) {
+    Facts facts = run.facts();
+    Map<String, ExampleCommand.Part> present = new LinkedHashMap<>();
+    Map<String, Integer> taken = new HashMap<>();
+    for (String who : people()) {
+      offers(who, body, facts).stream()
+          .filter(offer -> offer.as() == AttendanceClass.MEMBER)
+          .map(SeatOffer::seat)
+          .filter(seat -> taken.getOrDefault(seat.id(), 0) < seat.places())
+          .findFirst()
+          .ifPresent(
+              seat -> {
+                taken.merge(seat.id(), 1, Integer::sum);
+                present.put(
+                    who,
+                    new ExampleCommand.Part(
+                        Optional.of(AttendanceClass.MEMBER), MeetingMode.IN_ROOM));
+              });
+    }
+    return new ExampleCommand.Meeting(
+        present,
+        Set.of(),
+        Set.of(),
+        Set.of(),
+        Set.of(),
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        Optional.empty());
+  }
+
+  List<String> people() {
+    return run.appointments().all().stream().map(a -> a.person().value()).distinct().toList();
+  }
+}

@@ -1,0 +1,90 @@
+package org.candour.config.example;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.time.DeadlineCalculation;
+import org.candour.time.LondonTime;
+
+/** Formats the deadlines of an example's case in the notation that examples use. */
+record ExampleDeadlineFormatter(ExampleRun run, Example example) {
+
+  /** Returns the deadlines set by a rule, in example notation. */
+  String of(String rule) {
+    return dues()
+        .filter(d -> isSetBy(d, rule))
+        .map(ExampleDeadlineFormatter::format)
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  /**
+   * Returns the deadlines of the case's own duties and of the example's review, if it names one.
+   */
+  private Stream<StepDeadline> dues() {
+    Stream<StepDeadline> ofCase =
+        run.status().itself().stream().map(ReviewStatus::due).flatMap(List::stream);
+    return example.review().isEmpty() && run.framework().ofCase().isPresent()
+        ? ofCase
+        : Stream.concat(review().due().stream(), ofCase);
+  }
+
+  private static boolean isSetBy(StepDeadline due, String rule) {
+    return due.rule().id().value().equals(rule);
+  }
+
+  private static String format(StepDeadline due) {
+    Optional<String> closes =
+        due.extendedFrom().isPresent()
+            ? due.day().map(Object::toString)
+            : due.reckoning()
+                .map(ExampleDeadlineFormatter::format)
+                .or(() -> due.day().map(Object::toString));
+    Optional<String> opens = due.opens().map(ExampleDeadlineFormatter::format);
+    if (opens.isPresent()) {
+      return closes.map(end -> opens.get() + " to " + end).orElse("not before " + opens.get());
+    }
+    return closes.orElseGet(
+        () -> due.state() == StepDeadline.State.NOT_YET_RUNNING ? "not running" : "no date");
+  }
+
+  private static String format(DeadlineCalculation reckoning) {
+    if (!reckoning.limit().endsAtExactTime()) {
+      return reckoning.day().toString();
+    }
+    return reckoning
+        .lastMoment()
+        .atZone(LondonTime.LONDON)
+        .toLocalDateTime()
+        .toString()
+        .replace('T', ' ')
+        .substring(0, 16);
+  }
+
+  /** Returns the ids of the rules whose deadlines are overdue. */
+  Set<String> overdue() {
+    return dues()
+        .filter(d -> d.state() == StepDeadline.State.OVERDUE)
+        .map(d -> d.rule().id().value())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the user-facing text of all the deadlines. */
+  String messages() {
+    Supplier<String> all = () -> dues().map(StepDeadline::says).collect(Collectors.joining(" "));
+    return run.isCaseOpened() && example.review().isPresent() ? all.get() : "";
+  }
+
+  private ReviewStatus review() {
+    return run.status(
+        example
+            .review()
+            .orElseThrow(() -> new InvalidExampleException("The example names no review.")));
+  }
+}

@@ -1,0 +1,227 @@
+package org.candour.config.example;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.body.Attendee;
+import org.candour.body.Chair;
+import org.candour.body.MeetingMode;
+import org.candour.criteria.Facts;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.ruling.Ruling;
+import org.candour.framework.Constitution;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.Sitting;
+import org.candour.quorum.SeatOccupancy;
+import org.candour.quorum.vote.Poll;
+import org.candour.quorum.vote.VoteVerdict;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.AtInstant;
+
+/**
+ * Runs an example's meetings: through the body's journal if a case is on the agenda, otherwise
+ * against the rules alone.
+ */
+record ExampleMeetingRunner(ExampleRun run) {
+  /** The keyword for a meeting with no chair. */
+  private static final String NO_CHAIR = "nobody";
+
+  /** A review step on a body's agenda. */
+  record Item(String review, String step, String body) {}
+
+  /** Holds a meeting at which a body decides, settles or escalates one step. */
+  EngineReply hold(
+      ExampleAction deed,
+      Item of,
+      ExampleCommand.Meeting called,
+      Function<Sitting, JournalEvent> does) {
+    String body = of.body();
+    Constitution constitution = constitution(body);
+    ExampleCommand.Meeting meeting = withChair(called, constitution);
+    String id = "meeting-" + (run.meetings() + 1);
+    List<JournalEvent> what = new ArrayList<>();
+    what.add(
+        new JournalEvent.MeetingCalled(
+            id, deed.happened().orElse(new AtInstant(run.now())), MeetingMode.IN_ROOM));
+    what.add(
+        new JournalEvent.ItemListed(id, id + "-item", ExampleRun.CASE, of.review(), of.step()));
+    meeting.present().forEach((who, part) -> what.add(arrival(id, who, part, constitution)));
+    meeting
+        .chair()
+        .filter(who -> !who.equals(NO_CHAIR))
+        .ifPresent(who -> what.add(new JournalEvent.ChairTaken(id, person(who))));
+    meeting
+        .interests()
+        .forEach(who -> what.add(new JournalEvent.InterestDeclared(id, id + "-item", person(who))));
+    ExampleAction asTeam =
+        new ExampleAction(
+            deed.place(),
+            Optional.empty(),
+            Optional.empty(),
+            deed.happened(),
+            Optional.empty(),
+            Optional.empty(),
+            deed.act());
+    Ruling met = run.submitToBody(body, asTeam, run.businessUnitMember(), what);
+    if (met instanceof Ruling.Refused) {
+      return EngineReply.of(met);
+    }
+    ItemStanding item =
+        Engine.assess(run.bodyFile(body), id, run.now()).orElseThrow().items().get(0);
+    Sitting sitting =
+        item.sitting().voting(turnout().votes(meeting, item.sitting().present(), constitution));
+    Ruling ruling =
+        run.submit(deed, deed.by().orElse(run.businessUnitMember()), List.of(does.apply(sitting)));
+    return EngineReply.of(ruling)
+        .withMeeting(
+            constitution.on(meeting.business()),
+            Optional.of(item.quorum()),
+            Optional.of(
+                constitution
+                    .voting()
+                    .evaluate(
+                        new Poll(
+                            constitution.body().seatsFor(run.facts()),
+                            sitting.present(),
+                            sitting.votes(),
+                            sitting.chair(),
+                            meeting.business(),
+                            run.facts()))),
+            Optional.empty());
+  }
+
+  /**
+   * Adds an eligible chair, unless the example names one or states that there is none. An absent
+   * holder of the chair's post is added as in attendance.
+   */
+  private ExampleCommand.Meeting withChair(
+      ExampleCommand.Meeting meeting, Constitution constitution) {
+    if (meeting.chair().isPresent()) {
+      return meeting.chair().filter(NO_CHAIR::equals).isPresent()
+          ? meeting
+          : meeting.chairedBy(meeting.chair().get());
+    }
+    Chair chair =
+        constitution.body().chair().chair(run.facts(), run.today(), run.framework().register());
+    return turnout().people().stream()
+        .filter(who -> mayChair(who, chair, meeting))
+        .min(Comparator.comparing(who -> !meeting.present().containsKey(who)))
+        .map(meeting::chairedBy)
+        .orElse(meeting);
+  }
+
+  private boolean mayChair(String who, Chair chair, ExampleCommand.Meeting meeting) {
+    Set<String> posts = run.appointments().postsOf(person(who), run.today());
+    boolean turn = chair.agency().isPresent() && chair.agency().equals(run.agencyOf(who));
+    return posts.stream().anyMatch(chair.posts()::contains)
+        || (turn && meeting.present().containsKey(who));
+  }
+
+  private JournalEvent arrival(
+      String meeting, String who, ExampleCommand.Part part, Constitution constitution) {
+    return new JournalEvent.Arrived(
+        meeting,
+        person(who),
+        run.agencyOf(who),
+        Optional.empty(),
+        part.as().orElseGet(() -> turnout().attendanceClass(who, constitution.body())),
+        part.mode());
+  }
+
+  /**
+   * Evaluates quorum, votes and chair for the example's facts, without recording a meeting. Refuses
+   * ineligible voters and an ineligible chair.
+   */
+  EngineReply meet(ExampleCommand.Meet meet, Facts ofExample) {
+    Constitution constitution = constitution(meet.body()).on(meet.meeting().business());
+    Facts facts = run.isCaseOpened() ? run.facts() : ofExample;
+    List<Attendee> present = new ArrayList<>();
+    meet.meeting()
+        .present()
+        .forEach(
+            (who, part) ->
+                present.addAll(turnout().attendees(who, part, constitution.body(), facts)));
+    LocalDate day = run.today();
+    SeatOccupancy filled =
+        SeatOccupancy.of(
+            constitution.body().seatsFor(facts),
+            turnout().seating(constitution.body()).filled(day, facts));
+    VoteVerdict vote =
+        constitution.voting().evaluate(poll(meet.meeting(), present, constitution, facts));
+    Chair chair = constitution.body().chair().chair(facts, day, run.framework().register());
+    return EngineReply.refusing(
+            Stream.concat(
+                    chairRefusal(meet.meeting(), present, chair).stream()
+                        .map(r -> constitution.chairRule().map(r::withRule).orElse(r)),
+                    vote.refused().stream()
+                        .map(r -> constitution.votingRule().map(r::withRule).orElse(r)))
+                .toList())
+        .withMeeting(
+            constitution,
+            Optional.of(constitution.quorum().evaluate(present, filled)),
+            Optional.of(vote),
+            Optional.of(chair));
+  }
+
+  /** Returns the reason, if any, why the person that the example names cannot chair. */
+  private static Optional<Reason> chairRefusal(
+      ExampleCommand.Meeting meeting, List<Attendee> present, Chair chair) {
+    List<Attendee> chairing =
+        present.stream()
+            .filter(
+                attendee ->
+                    meeting
+                        .chair()
+                        .map(ExampleMeetingRunner::person)
+                        .filter(attendee.person()::equals)
+                        .isPresent())
+            .toList();
+    return chairing.stream()
+            .anyMatch(
+                attendee -> chair.allows(attendee, present) || chair.mayBeChosen(attendee, present))
+        ? Optional.empty()
+        : chairing.stream()
+            .findFirst()
+            .flatMap(chair::refusal)
+            .map(says -> Reason.integrity("chair", says));
+  }
+
+  private Poll poll(
+      ExampleCommand.Meeting meeting,
+      List<Attendee> present,
+      Constitution constitution,
+      Facts facts) {
+    return new Poll(
+        constitution.body().seatsFor(facts),
+        present,
+        turnout().votes(meeting, present, constitution),
+        meeting.chair().filter(who -> !who.equals(NO_CHAIR)).map(ExampleMeetingRunner::person),
+        meeting.business(),
+        facts);
+  }
+
+  private Constitution constitution(String body) {
+    return Optional.ofNullable(run.framework().bodies().get(body))
+        .orElseThrow(() -> new InvalidExampleException("There is no body “" + body + "”."));
+  }
+
+  private static PersonId person(String who) {
+    return ExamplePeople.person(who);
+  }
+
+  /** Returns a meeting of the body with a member in every filled place. */
+  ExampleCommand.Meeting fullAttendance(String body) {
+    return turnout().fullAttendance(constitution(body).body());
+  }
+
+  private ExampleAttendanceBuilder turnout() {
+    return new ExampleAttendanceBuilder(run);
+  }
+}

@@ -1,0 +1,119 @@
+package org.candour.config.example;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.body.appointment.Appointment;
+import org.candour.config.tree.YamlNode;
+import org.candour.config.tree.YamlSection;
+import org.candour.criteria.Value;
+
+/** Parses one example. */
+record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
+
+  /**
+   * Returns the example, or one example per row if it has rows. A row adds its own facts and may
+   * override {@code when} and {@code then}.
+   */
+  List<Example> examples(YamlSection section) {
+    Optional<String> review =
+        readers.optionalReference(
+            section, "review", "review", readers.framework().reviews().keySet());
+    Optional<String> from =
+        readers.optionalReference(section, "from", "example", examples.entries().keySet());
+    ExampleActionParser deeds =
+        new ExampleActionParser(readers, review.or(() -> from.flatMap(this::reviewOf)));
+    Example example =
+        new Example(
+            section.id(),
+            section.text("name"),
+            section.place(),
+            readers.set(section, "rules", "rule", readers.framework().rules().keySet()),
+            from,
+            people(section),
+            readers.set(section, "absent", "post", readers.framework().posts().keySet()),
+            review,
+            facts(section),
+            section.items("given").stream()
+                .map(node -> YamlSection.read(node, readers.defects(), deeds::parse))
+                .toList(),
+            section.subsection("when", deeds::parse).orElse(noAction(section)),
+            section
+                .subsection("then", new ExampleExpectationsParser(readers)::parse)
+                .orElse(ExampleExpectationsParser.accepted()));
+    List<Example> rows =
+        section.items("rows").stream()
+            .map(node -> YamlSection.read(node, readers.defects(), row -> row(example, row, deeds)))
+            .toList();
+    return rows.isEmpty() ? List.of(example) : rows;
+  }
+
+  private Example row(Example of, YamlSection row, ExampleActionParser deeds) {
+    Map<String, Value> facts = new LinkedHashMap<>(of.facts());
+    facts.putAll(facts(row));
+    String path = row.place().path();
+    int number = path.lastIndexOf('[');
+    return new Example(
+        of.id() + (number < 0 ? "[0]" : path.substring(number)),
+        row.optionalText("name").map(YamlNode.Text::text).orElse(of.name()),
+        row.place(),
+        of.rules(),
+        of.from(),
+        of.people(),
+        of.absent(),
+        of.review(),
+        facts,
+        of.given(),
+        row.subsection("when", deeds::parse).orElse(of.when()),
+        row.subsection("then", new ExampleExpectationsParser(readers)::parse).orElse(of.then()));
+  }
+
+  private Map<String, Value> facts(YamlSection section) {
+    return readers.values(section, "facts", readers.framework().facts());
+  }
+
+  /** Creates the default action, which does nothing and only inspects the current state. */
+  private static ExampleAction noAction(YamlSection section) {
+    return new ExampleAction(
+        section.place(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        new ExampleCommand.Look());
+  }
+
+  /** Returns an example's review type, following {@code from} if it names none. */
+  private Optional<String> reviewOf(String example) {
+    Set<String> seen = new HashSet<>();
+    Optional<String> at = Optional.of(example);
+    while (at.isPresent() && seen.add(at.get())) {
+      Optional<YamlNode> node = at.flatMap(examples::at);
+      Optional<String> review = node.flatMap(n -> textAt(n, "review"));
+      if (review.isPresent()) {
+        return review;
+      }
+      at = node.flatMap(n -> textAt(n, "from"));
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> textAt(YamlNode node, String key) {
+    return node instanceof YamlNode.Keys keys
+            && keys.at(key).orElse(keys) instanceof YamlNode.Text text
+        ? Optional.of(text.text())
+        : Optional.empty();
+  }
+
+  private List<Appointment> people(YamlSection section) {
+    List<Appointment> all = new ArrayList<>();
+    section.subsections(
+        "people", person -> all.add(new ExampleAppointmentParser(readers).of(person.id(), person)));
+    return all;
+  }
+}

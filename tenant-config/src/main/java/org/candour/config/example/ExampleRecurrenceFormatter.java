@@ -1,0 +1,76 @@
+package org.candour.config.example;
+
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.body.AgendaItem;
+import org.candour.body.frequency.ExpectedOccurrence;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.RecurringObligation;
+
+/** Formats the status of recurring meetings and standing duties in example notation. */
+record ExampleRecurrenceFormatter(ExampleRun run) {
+  /** Returns the status of the meetings that a rule requires, such as "by 2027-03-31" or "none". */
+  String of(String rule) {
+    return format(
+        meetings()
+            .filter(recurringObligation -> recurringObligation.rule().id().value().equals(rule)));
+  }
+
+  /** Returns the status of a standing duty. */
+  String duty(String id) {
+    return format(duties().filter(recurringObligation -> recurringObligation.id().equals(id)));
+  }
+
+  /** Returns a body's agenda items for today, each marked public or exempt if that is set. */
+  Set<String> agenda(String body) {
+    return Engine.agenda(run.framework(), body, run.today()).stream()
+        .map(ExampleRecurrenceFormatter::format)
+        .collect(Collectors.toSet());
+  }
+
+  private static String format(AgendaItem item) {
+    return switch (item.publicity()) {
+      case PUBLIC -> item.id() + " public";
+      case EXEMPT -> item.id() + " exempt";
+      case NOT_SET -> item.id();
+    };
+  }
+
+  /** Returns the user-facing text of all the statuses. */
+  String messages() {
+    return Stream.concat(meetings(), duties())
+        .map(recurringObligation -> recurringObligation.expected().says())
+        .collect(Collectors.joining(" "));
+  }
+
+  private Stream<RecurringObligation> meetings() {
+    return run.framework().bodies().keySet().stream()
+        .flatMap(
+            body ->
+                Engine.programme(
+                    run.framework(), body, run.dutyHistory(), run.today(), run.calendar())
+                    .stream());
+  }
+
+  private Stream<RecurringObligation> duties() {
+    return Engine.duties(run.framework(), run.dutyHistory(), run.today(), run.calendar()).stream();
+  }
+
+  private static String format(Stream<RecurringObligation> recurringObligations) {
+    String all =
+        recurringObligations
+            .map(recurringObligation -> format(recurringObligation.expected()))
+            .collect(Collectors.joining(", "));
+    return all.isEmpty() ? "none" : all;
+  }
+
+  private static String format(ExpectedOccurrence expected) {
+    return expected.state() == ExpectedOccurrence.State.OPEN
+        ? "by " + expected.by()
+        : expected.state() == ExpectedOccurrence.State.KEPT
+            ? "kept"
+            : expected.state().name().toLowerCase(Locale.UK) + " " + expected.by();
+  }
+}

@@ -1,0 +1,71 @@
+package org.candour.config.example;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.config.defect.SourceLocation;
+
+/**
+ * The result of running one example.
+ *
+ * @param rules the rules it covers
+ * @param differences descriptions of unmet expectations; empty if it passes
+ * @param now the actual values that differ, by path under {@code then}; an empty path cannot be
+ *     written back
+ * @param about the rules behind the differences, the decisive one first
+ * @param barred the document path of an action that was unexpectedly refused, or of a meeting that
+ *     was not quorate
+ */
+public record ExampleResult(
+    String id,
+    String name,
+    SourceLocation place,
+    Set<String> rules,
+    List<String> differences,
+    Map<List<String>, Object> now,
+    List<String> about,
+    Optional<String> barred) {
+
+  ExampleResult(Example example, List<String> differences) {
+    this(example, differences, Map.of(), List.of(), Optional.empty());
+  }
+
+  ExampleResult(
+      Example example,
+      List<String> differences,
+      Map<List<String>, Object> now,
+      List<String> about,
+      Optional<String> barred) {
+    this(
+        example.id(),
+        example.name(),
+        example.place(),
+        example.rules(),
+        differences,
+        now,
+        about,
+        barred);
+  }
+
+  public ExampleResult {
+    now = Map.copyOf(now);
+    about = List.copyOf(about);
+    rules = Set.copyOf(rules);
+    differences = List.copyOf(differences);
+  }
+
+  /** Returns whether every expectation was met. */
+  public boolean passed() {
+    return differences.isEmpty();
+  }
+
+  /** Returns a one-line summary. */
+  public String summary() {
+    return "line "
+        + place.line()
+        + ": "
+        + name
+        + (passed() ? ": holds." : ": " + String.join(" ", differences));
+  }
+}

@@ -1,0 +1,124 @@
+package org.candour.config.example;
+
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.body.Body;
+import org.candour.body.Seat;
+import org.candour.criteria.Answer;
+import org.candour.criteria.Facts;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.framework.Constitution;
+import org.candour.pathway.EscalationPath;
+import org.candour.pathway.Owner;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.pathway.WeightedCriterion;
+
+/** Formats the state of steps, tests and seats in example notation. */
+record ExampleStepFormatter(ExampleRun run, Example example) {
+  private ReviewStatus review() {
+    return run.status(
+        example
+            .review()
+            .orElseThrow(() -> new InvalidExampleException("The example names no review.")));
+  }
+
+  private Optional<ReviewType> ofTheCase() {
+    return run.framework().ofCase();
+  }
+
+  private Facts facts() {
+    return run.isCaseOpened() ? run.facts() : new Facts(example.facts());
+  }
+
+  private ReviewType type() {
+    return example
+        .review()
+        .map(run.framework().reviews()::get)
+        .orElseThrow(() -> new InvalidExampleException("There is no such review."));
+  }
+
+  String test(String rule) {
+    return type().tests().stream()
+        .filter(test -> test.rule().id().value().equals(rule))
+        .map(WeightedCriterion::criterion)
+        .map(criterion -> criterion.evaluate(facts()).answer().words())
+        .findFirst()
+        .orElse("no such test");
+  }
+
+  String state(String step) {
+    return run.status()
+        .itself()
+        .flatMap(review -> review.step(step))
+        .or(() -> review().step(step))
+        .map(s -> ExpectationComparison.label(s.state()))
+        .orElse("no such step");
+  }
+
+  Set<String> options(String step) {
+    return decision(step)
+        .map(
+            decision ->
+                decision.options().stream()
+                    .filter(
+                        option ->
+                            option
+                                .onlyWhen()
+                                .map(c -> c.evaluate(facts()).answer() == Answer.YES)
+                                .orElse(true))
+                    .map(option -> option.id())
+                    .collect(Collectors.toSet()))
+        .orElse(ExpectationComparison.NONE);
+  }
+
+  private Optional<Step.Decision> decision(String step) {
+    return type().step(step).filter(Step.Decision.class::isInstance).map(Step.Decision.class::cast);
+  }
+
+  Set<String> seats(String body) {
+    return Optional.ofNullable(run.framework().bodies().get(body))
+        .map(Constitution::body)
+        .map(
+            (Body b) ->
+                b.seatsFor(facts()).stream()
+                    .map(ExampleStepFormatter::format)
+                    .collect(Collectors.toSet()))
+        .orElse(ExpectationComparison.NONE);
+  }
+
+  /** Formats a seat with its non-default properties, such as "police x2 deputy". */
+  private static String format(Seat seat) {
+    return seat.id()
+        + (seat.places() > 1 ? " x" + seat.places() : "")
+        + (seat.deputyAllowed() ? " deputy" : "")
+        + (seat.votes() ? "" : " no vote")
+        + (seat.counts() ? "" : " not counted");
+  }
+
+  String resolver(String step) {
+    return decision(step)
+        .flatMap(
+            decision ->
+                run.isCaseOpened()
+                    ? run.resolver(type().id(), decision)
+                    : decision
+                        .ladder()
+                        .map(run.framework().ladders()::get)
+                        .flatMap((EscalationPath ladder) -> ladder.settles(facts())))
+        .map(Owner::code)
+        .map(code -> code.substring(code.indexOf(':') + 1))
+        .orElse("not set");
+  }
+
+  Set<String> recipients(String step) {
+    return ofTheCase()
+        .flatMap(reviewType -> reviewType.step(step))
+        .or(() -> type().step(step))
+        .filter(Step.Obligation.class::isInstance)
+        .map(s -> (Set<String>) new LinkedHashSet<>(((Step.Obligation) s).told()))
+        .orElse(ExpectationComparison.NONE);
+  }
+}

@@ -1,0 +1,58 @@
+package org.candour.config.form;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Defines which kinds of item share an id namespace because a reference could mean either, such as
+ * organisations and bodies, or facts and questions.
+ */
+final class IdNamespaces {
+  private static final String OWNERS = "agencies|posts|bodies|tags|outside";
+  private static final String DUTIES = "duties|bodies\\.[^.]+\\.duties";
+  private static final String STEPS = "reviews\\.[^.]+\\.steps";
+
+  /** Path patterns for the pairs of collections whose ids must differ. */
+  private static final List<DisjointPair> ALL =
+      List.of(
+          new DisjointPair(OWNERS, OWNERS),
+          new DisjointPair(DUTIES, DUTIES),
+          new DisjointPair("case duties", STEPS),
+          new DisjointPair("facts", ".+\\.asks"),
+          new DisjointPair("facts", "case duties|" + STEPS),
+          new DisjointPair(".+\\.asks", ".+\\.must contain"));
+
+  private IdNamespaces() {}
+
+  private record DisjointPair(Pattern one, Pattern other) {
+    DisjointPair(String first, String other) {
+      this(Pattern.compile(first), Pattern.compile(other));
+    }
+
+    boolean matches(String here, String otherPath) {
+      return one.matcher(here).matches() && other.matcher(otherPath).matches();
+    }
+  }
+
+  /** Returns whether the collections at two paths must have distinct ids. */
+  static boolean mustDiffer(String here, String otherPath) {
+    return !here.equals(otherPath)
+        && ALL.stream()
+            .anyMatch(
+                disjointPair ->
+                    disjointPair.matches(here, otherPath) || disjointPair.matches(otherPath, here));
+  }
+
+  /** Returns the ids that a new item in this collection cannot use. */
+  static Set<String> taken(EditablePolicy text, String at) {
+    Set<String> taken = new LinkedHashSet<>(text.keys(at).keySet());
+    text.layout().paths().stream()
+        .map(EditablePolicy::parentPath)
+        .distinct()
+        .filter(otherPath -> mustDiffer(at, otherPath))
+        .forEach(otherPath -> taken.addAll(text.keys(otherPath).keySet()));
+    return taken;
+  }
+}

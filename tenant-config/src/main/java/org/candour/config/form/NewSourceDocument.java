@@ -1,0 +1,75 @@
+package org.candour.config.form;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.edit.YamlEdit;
+
+/**
+ * A source document that the policy does not list yet, entered on the form of a rule that cites it.
+ * For a new partnership this is the only option.
+ */
+public record NewSourceDocument(EditablePolicy text, PolicyFormSubmission sent) {
+  /** The option value for entering a new document. */
+  public static final String OWN = "our own document";
+
+  public static final String NAME = "rule-own-name";
+  public static final String LINK = "rule-own-link";
+
+  private static final int MAX_KEY_LENGTH = 60;
+
+  private boolean isSelected() {
+    return sent.text(RuleForm.DOCUMENT).equals(OWN);
+  }
+
+  List<PolicyFieldError> validate() {
+    if (!isSelected()) {
+      return List.of();
+    }
+    String name = sent.text(NAME);
+    if (name.isEmpty() || SectionFormValidator.isInvalidName(name)) {
+      return List.of(new PolicyFieldError(NAME, "Enter the name of your document"));
+    }
+    return sent.text(LINK).isEmpty() || sent.text(LINK).matches("https?://\\S+\\.\\S+")
+        ? List.of()
+        : List.of(
+            new PolicyFieldError(LINK, "Enter a link such as https://www.example.org/policy.pdf"));
+  }
+
+  private String description() {
+    return sent.text(NAME) + (sent.text(LINK).isEmpty() ? "" : ", " + sent.text(LINK));
+  }
+
+  /**
+   * Returns the unique key that rules cite. It has no commas, because in a citation a comma
+   * introduces a location in the document.
+   */
+  private String key() {
+    String plain = sent.text(NAME).replaceAll("[^\\p{L}\\p{N}’'()-]+", " ").strip();
+    String key = plain.substring(0, Math.min(MAX_KEY_LENGTH, plain.length())).strip();
+    Map<String, Object> all = text.keys("documents");
+    for (int i = 2; all.containsKey(key) && !all.get(key).equals(description()); i++) {
+      key = key.replaceFirst("( \\d+)?$", " " + i);
+    }
+    return key;
+  }
+
+  /** Returns the submission with the new document's key as the selected document. */
+  PolicyFormSubmission withDocumentKey() {
+    String key = isSelected() ? key() : "";
+    return isSelected()
+        ? name -> name.equals(RuleForm.DOCUMENT) ? List.of(key) : sent.all(name)
+        : sent;
+  }
+
+  /** Returns the edits that add the document to the policy. */
+  List<YamlEdit> edits() {
+    if (!isSelected() || text.keys("documents").containsKey(key())) {
+      return List.of();
+    }
+    return List.of(
+        text.layout().has("documents")
+            ? new YamlEdit.Add("documents", Optional.of(key()), description())
+            : new YamlEdit.Add("", Optional.of("documents"), Map.of(key(), description())));
+  }
+}

@@ -1,0 +1,79 @@
+package org.candour.config.form;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.candour.config.UploadContext;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.example.ExampleSuite;
+import org.candour.config.plain.InvalidSectionMask;
+import org.candour.config.plain.PlainPolicy;
+import org.candour.config.tree.BoundedYamlParser;
+import org.candour.framework.Framework;
+
+/**
+ * The result of parsing a draft. A draft with errors can still be rendered as sentences, provided
+ * that its YAML parses.
+ *
+ * @param written its text
+ * @param framework the resulting framework; empty while there are errors
+ * @param examples the examples embedded in the text
+ */
+public record ParsedDraft(
+    LazyDraftText written,
+    Optional<Framework> framework,
+    ExampleSuite examples,
+    Optional<PlainPolicy> policy,
+    List<FrameworkError> defects,
+    List<FrameworkError> warnings) {
+  public ParsedDraft {
+    defects = List.copyOf(defects);
+    warnings = List.copyOf(warnings);
+  }
+
+  public static ParsedDraft of(String yaml, UploadContext posted) {
+    byte[] bytes = yaml.getBytes(StandardCharsets.UTF_8);
+    FrameworkReadResult read = new FrameworkReader().read(bytes, posted);
+    return new ParsedDraft(
+        new LazyDraftText(yaml),
+        read.framework(),
+        read.examples(),
+        toPlainPolicy(read, bytes),
+        read.defects(),
+        read.warnings());
+  }
+
+  /** Returns the editable policy; empty if the YAML is invalid and can only be fixed as text. */
+  public Optional<EditablePolicy> text() {
+    return written.parts();
+  }
+
+  /** Renders a text as sentences, for callers that need nothing else. */
+  public static Optional<PlainPolicy> policy(String yaml, UploadContext posted) {
+    byte[] bytes = yaml.getBytes(StandardCharsets.UTF_8);
+    return toPlainPolicy(new FrameworkReader().read(bytes, posted), bytes);
+  }
+
+  private static Optional<PlainPolicy> toPlainPolicy(FrameworkReadResult read, byte[] yaml) {
+    return read.framework().isPresent()
+        ? read.framework().flatMap(ParsedDraft::toPlainPolicy)
+        : BoundedYamlParser.parse(yaml, new ErrorCollector())
+            .map(tree -> new FrameworkReader().readUnvalidated(tree))
+            .flatMap(
+                bare ->
+                    toPlainPolicy(bare.framework())
+                        .map(policy -> InvalidSectionMask.of(policy, bare.defects())));
+  }
+
+  /** A badly malformed framework cannot be rendered, so only its errors are shown. */
+  private static Optional<PlainPolicy> toPlainPolicy(Framework framework) {
+    try {
+      return Optional.of(PlainPolicy.of(framework));
+    } catch (RuntimeException unrenderable) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,285 @@
+package org.candour.config.form;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.form.FormField.Branch;
+import org.candour.config.form.FormField.Kind;
+
+/**
+ * The form for one section of a policy: its rule and the fields that the schema defines for it.
+ *
+ * @param at the section's path, or that of the collection it is being added to
+ * @param part the name of its schema definition
+ * @param adding whether the section is new
+ * @param value its current entries
+ */
+public record PolicySectionForm(
+    EditablePolicy text,
+    String at,
+    String part,
+    boolean adding,
+    Map<String, Object> value,
+    List<FormField> blanks,
+    Optional<RuleForm> rule)
+    implements PolicyEditForm {
+  /** For each section that can be written as a single text, the key that the text sets. */
+  private static final Map<String, String> SHORTHAND_KEYS =
+      Map.of("option", "name", "what a step must contain", "name", "chair", "post");
+
+  private static final Set<String> UNSET_KEYWORDS = Set.of("not set", "none");
+
+  /** Creates the form for editing the section at a path. */
+  public static PolicySectionForm of(EditablePolicy text, String at, String part) {
+    return form(text, at, part, false, named(text, at, part));
+  }
+
+  /** Creates the form for adding a section to the collection at a path. */
+  public static PolicySectionForm adding(EditablePolicy text, String at, String part) {
+    return form(text, at, part, true, Map.of());
+  }
+
+  private static PolicySectionForm form(
+      EditablePolicy text, String at, String part, boolean adding, Map<String, Object> value) {
+    FormFieldFactory blanks = FormFieldFactory.of(part);
+    boolean fact = part.equals("question") && !adding && !value.containsKey("name");
+    List<String> ofQuestion =
+        fact
+            ? FormFieldFactory.of("field keys").all().stream().map(FormField::name).toList()
+            : List.of();
+    return new PolicySectionForm(
+        text,
+        at,
+        part,
+        adding,
+        value,
+        blanks.all().stream()
+            .filter(formField -> !ofQuestion.contains(formField.name()))
+            .filter(
+                formField ->
+                    !at.isEmpty()
+                        || formField.kind()
+                            != Kind.LABELS) // At the root these are edited as separate lists.
+            .toList(),
+        Optional.of(
+                RuleForm.of(
+                    text,
+                    adding ? "" : at,
+                    blanks.needsRule() && !SHORTHAND_KEYS.containsKey(part)))
+            .filter(ruleForm -> blanks.ruled() || part.equals(FormFieldFactory.LIMIT)));
+  }
+
+  /** Returns the section's entries, expanding the single-text shorthand. */
+  private static Map<String, Object> named(EditablePolicy text, String at, String part) {
+    Object value = text.layout().value(at).orElse("");
+    boolean isPlain =
+        value instanceof String shorthand
+            && !shorthand.isEmpty()
+            && !UNSET_KEYWORDS.contains(shorthand);
+    return isPlain && SHORTHAND_KEYS.containsKey(part)
+        ? Map.of(SHORTHAND_KEYS.get(part), value)
+        : text.keys(at);
+  }
+
+  @Override
+  public Map<String, List<String>> currentValues() {
+    Map<String, List<String>> shown = new LinkedHashMap<>();
+    rule.ifPresent(ruleForm -> shown.putAll(ruleForm.currentValues()));
+    currentValues(blanks, shown);
+    return QuorumInputMapper.toFormValues(this, shown);
+  }
+
+  private void currentValues(List<FormField> formFields, Map<String, List<String>> shown) {
+    for (FormField blank : formFields) {
+      if (blank.kind() == Kind.WHICH) {
+        currentBranch(blank, value)
+            .ifPresent(branch -> shown.put(blank.name(), List.of(branch.key())));
+        blank.branches().forEach(branch -> currentValues(branch.blanks(), shown));
+      } else if (!blank.kind().isOnSeparatePage() && value.containsKey(blank.key())) {
+        shown.putAll(FieldValueMapper.fields(blank, value.get(blank.key())));
+      }
+    }
+  }
+
+  @Override
+  public List<PolicyFieldError> validate(PolicyFormSubmission sent) {
+    PolicyFormSubmission policyFormSubmission = QuorumInputMapper.toPolicyValues(this, sent);
+    List<PolicyFieldError> wrong =
+        new ArrayList<>(new SectionFormValidator(this, policyFormSubmission).validate());
+    wrong.addAll(QuorumInputMapper.validate(this, policyFormSubmission));
+    return wrong;
+  }
+
+  @Override
+  public PolicyFormSubmission normalise(PolicyFormSubmission sent) {
+    PolicyFormSubmission policyFormSubmission = QuorumInputMapper.toPolicyValues(this, sent);
+    return validate(policyFormSubmission).isEmpty()
+        ? policyFormSubmission
+        : FieldValidator.normalise(this, policyFormSubmission);
+  }
+
+  /** Returns the path to delete to remove the whole section; empty if it cannot be removed. */
+  public Optional<String> removable() {
+    if (adding) {
+      return Optional.empty();
+    }
+    return part.equals(FormFieldFactory.LIMIT)
+        ? InlineTimeLimit.pathIn(text, at)
+        : Optional.of(at).filter(text::isCollectionMember);
+  }
+
+  /** Returns the key that the single-text shorthand sets; empty if there is none. */
+  String shorthandKey() {
+    return SHORTHAND_KEYS.getOrDefault(part, "");
+  }
+
+  /** Returns the variant selected in the submission. */
+  Optional<Branch> selectedBranch(FormField which, PolicyFormSubmission sent) {
+    String submitted = sent.text(which.name());
+    return which.branches().stream().filter(branch -> branch.key().equals(submitted)).findFirst();
+  }
+
+  /** Returns the variant that the value currently has. The first variant is the default. */
+  public static Optional<Branch> currentBranch(FormField which, Map<?, ?> value) {
+    List<Branch> all = which.branches();
+    Optional<Branch> told =
+        all.stream().skip(1).filter(branch -> value.containsKey(branch.key())).findFirst();
+    return told.isPresent() || value.isEmpty() ? told : Optional.of(all.get(0));
+  }
+
+  @Override
+  public List<YamlEdit> edits(PolicyFormSubmission typed) {
+    PolicyFormSubmission sent = QuorumInputMapper.toPolicyValues(this, typed);
+    Map<String, Object> now = new LinkedHashMap<>(value);
+    fill(blanks, sent, now);
+    List<YamlEdit> edits = new ArrayList<>();
+    NewSourceDocument own = new NewSourceDocument(text, sent);
+    rule.ifPresent(
+        ruleForm -> applyRule(ruleForm.withSubmitted(own.withDocumentKey()), sent, now, edits));
+    if (adding) {
+      edits.add(added(now));
+    } else {
+      edits.addAll(0, changed(now));
+    }
+    if (rule.isPresent() && !edits.isEmpty()) {
+      edits.addAll(0, own.edits());
+    }
+    return edits;
+  }
+
+  /** Returns the keyword that can replace the section, such as "not set". */
+  public static Optional<String> unsetKeyword(String at) {
+    return SchemaNavigator.published()
+        .at(at)
+        .flatMap(
+            schema ->
+                KeySchema.of(SchemaNavigator.published(), schema).plain().stream()
+                    .filter(UNSET_KEYWORDS::contains)
+                    .findFirst())
+        .or(() -> at.endsWith(".chair") ? Optional.of("not set") : Optional.empty());
+  }
+
+  private List<YamlEdit> changed(Map<String, Object> now) {
+    Optional<Object> before = text.layout().value(at);
+    if (before.isEmpty()) {
+      return List.of(addWithParents(at, now));
+    }
+    String alone = shorthandKey();
+    boolean isPlain = before.get() instanceof String && now.keySet().equals(Set.of(alone));
+    return YamlEdits.between(at, before.get(), isPlain ? now.getOrDefault(alone, "") : now);
+  }
+
+  private void fill(
+      List<FormField> formFields, PolicyFormSubmission sent, Map<String, Object> now) {
+    for (FormField blank : formFields) {
+      if (blank.kind() == Kind.WHICH) {
+        selectedBranch(blank, sent).ifPresent(branch -> fill(blank, branch, sent, now));
+      } else if (!blank.kind().isOnSeparatePage()) {
+        FieldValueMapper.read(blank, sent, Optional.ofNullable(value.get(blank.key())))
+            .ifPresentOrElse(answer -> now.put(blank.key(), answer), () -> now.remove(blank.key()));
+      }
+    }
+  }
+
+  /** Applies the selected variant and removes the keys of the others. */
+  private void fill(
+      FormField which, Branch branch, PolicyFormSubmission sent, Map<String, Object> now) {
+    Set<String> selectedKeys = FormFieldFactory.keys(branch.blanks());
+    which.branches().stream()
+        .flatMap(other -> FormFieldFactory.keys(other.blanks()).stream())
+        .filter(key -> !selectedKeys.contains(key))
+        .forEach(now::remove);
+    fill(branch.blanks(), sent, now);
+  }
+
+  private void applyRule(
+      RuleForm ruleForm, PolicyFormSubmission sent, Map<String, Object> now, List<YamlEdit> edits) {
+    String same = sent.text(RuleForm.SAME);
+    if (!same.isEmpty()) {
+      now.put("rule", same);
+    } else if (ruleForm.id().isEmpty() && ruleForm.hasText()) {
+      now.put("rule", PolicyIdGenerator.rule(nearestRuleId(), text.rules()));
+      now.putAll(ruleForm.keys(Map.of()));
+    } else if (now.containsKey("says")) {
+      Map<String, Object> keys = ruleForm.keys(now);
+      now.clear();
+      now.putAll(keys);
+      if (!ruleForm.twin().isEmpty() && !sent.text(RuleForm.NUMBER).isEmpty()) {
+        now.put("rule", PolicyIdGenerator.rule(ruleForm.id(), text.rules()));
+      }
+    } else {
+      edits.addAll(ruleForm.editsToDefinition(text, at));
+    }
+  }
+
+  /** Returns the id of the nearest enclosing rule, whose numbering a new rule continues. */
+  private String nearestRuleId() {
+    for (String path = at; !path.isEmpty(); path = EditablePolicy.parentPath(path)) {
+      Object rule = text.keys(path).get("rule");
+      if (rule instanceof String id) {
+        return id;
+      }
+    }
+    List<String> all = text.rules();
+    return all.isEmpty() ? "R-" : all.get(all.size() - 1);
+  }
+
+  private YamlEdit added(Map<String, Object> now) {
+    Object into = text.layout().value(at).orElse("");
+    boolean listed = SchemaNavigator.published().at(at).map(schema -> !named(schema)).orElse(false);
+    if (listed) {
+      return into instanceof List<?>
+          ? new YamlEdit.Add(at, Optional.empty(), now)
+          : into instanceof Map<?, ?> one
+              ? new YamlEdit.Put(at, List.of(one, now))
+              : into(List.of(now));
+    }
+    String id =
+        PolicyIdGenerator.of(
+            ReferenceOptions.name(now).orElse("new"), IdNamespaces.taken(text, at));
+    return into instanceof Map<?, ?>
+        ? new YamlEdit.Add(at, Optional.of(id), now)
+        : into(Map.of(id, now));
+  }
+
+  private YamlEdit into(Object all) {
+    return text.layout().has(at) ? new YamlEdit.Put(at, all) : addWithParents(at, all);
+  }
+
+  /** Adds a value at a new path, creating any missing parents. */
+  private YamlEdit addWithParents(String path, Object value) {
+    String above = EditablePolicy.parentPath(path);
+    return above.isEmpty() || text.layout().has(above)
+        ? new YamlEdit.Add(above, Optional.of(EditablePolicy.lastSegment(path)), value)
+        : addWithParents(above, Map.of(EditablePolicy.lastSegment(path), value));
+  }
+
+  private static boolean named(Map<?, ?> schema) {
+    return schema.containsKey("additionalProperties");
+  }
+}

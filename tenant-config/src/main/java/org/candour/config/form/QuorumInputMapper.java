@@ -1,0 +1,88 @@
+package org.candour.config.form;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.candour.config.part.InformalInputNormaliser;
+
+/**
+ * Maps between everyday quorum wording and the policy's keys. "A majority" is stored as {@code more
+ * than: half}, and the group that a share is taken from as {@code of seats}.
+ */
+final class QuorumInputMapper {
+  private static final String LEAST = "at-least";
+  private static final String MORE = "more-than";
+  private static final String OF = "of";
+  private static final String OF_SEATS = "of-seats";
+  private static final String HALF = "half";
+  private static final Set<String> QUORUMS = Set.of("quorum", "quorum part", "recommended quorum");
+  private static final Pattern MAJORITY =
+      Pattern.compile(
+          "(?:(?:a|the) )?(?:simple )?majority(?: of .*)?|(?:more than|over) (?:a )?half(?: of"
+              + " .*)?");
+  private static final Pattern SHARE = Pattern.compile("all|half|\\d+/\\d+");
+
+  private QuorumInputMapper() {}
+
+  /**
+   * Returns the form's values with {@code more than: half} shown as "a majority" in the "at least"
+   * field.
+   */
+  static Map<String, List<String>> toFormValues(
+      PolicySectionForm form, Map<String, List<String>> shown) {
+    if (!QUORUMS.contains(form.part()) || !List.of(HALF).equals(shown.get(MORE))) {
+      return shown;
+    }
+    Map<String, List<String>> all = new LinkedHashMap<>(shown);
+    all.remove(MORE);
+    all.put(LEAST, List.of("a majority"));
+    return all;
+  }
+
+  /** Converts the submitted values to the policy's keys. */
+  static PolicyFormSubmission toPolicyValues(PolicySectionForm form, PolicyFormSubmission sent) {
+    if (!QUORUMS.contains(form.part())) {
+      return sent;
+    }
+    Map<String, List<String>> meant = new HashMap<>();
+    if (MAJORITY.matcher(sent.text(LEAST).toLowerCase(Locale.UK)).matches()
+        && Set.of("", HALF).contains(sent.text(MORE))) {
+      meant.put(LEAST, List.of());
+      meant.put(MORE, List.of(HALF));
+    }
+    if (isShare(sent) && sent.text(OF_SEATS).isEmpty() && isOfSeats(form, sent.text(OF))) {
+      meant.put(OF, List.of());
+      meant.put(OF_SEATS, List.of(sent.text(OF)));
+    }
+    return name -> meant.containsKey(name) ? meant.get(name) : sent.all(name);
+  }
+
+  /** Rejects a share of a group whose size cannot be determined. */
+  static List<PolicyFieldError> validate(PolicySectionForm form, PolicyFormSubmission sent) {
+    return QUORUMS.contains(form.part()) && isShare(sent) && !sent.text(OF).isEmpty()
+        ? List.of(
+            new PolicyFieldError(
+                OF,
+                "A share is taken of the seats that are filled. Choose those of one kind, or"
+                    + " nothing for all seats"))
+        : List.of();
+  }
+
+  private static boolean isShare(PolicyFormSubmission sent) {
+    return !sent.text(MORE).isEmpty()
+        || MAJORITY.matcher(sent.text(LEAST).toLowerCase(Locale.UK)).matches()
+        || SHARE.matcher(InformalInputNormaliser.normaliseCount(sent.text(LEAST))).matches();
+  }
+
+  private static boolean isOfSeats(PolicySectionForm form, String of) {
+    return form.blanks().stream()
+        .filter(blank -> blank.name().equals(OF_SEATS))
+        .flatMap(
+            blank -> form.text().lexicon().options(blank.names(), form.at(), form.value()).stream())
+        .anyMatch(pick -> pick.value().equals(of));
+  }
+}

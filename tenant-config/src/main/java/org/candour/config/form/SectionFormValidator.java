@@ -1,0 +1,92 @@
+package org.candour.config.form;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.config.form.FormField.Kind;
+
+/** Validates a submission of a policy section's form. */
+record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
+  static final String NO_NAME = "Enter a name with letters in it";
+
+  /**
+   * Returns errors for missing values and options that were not offered and, on the other fields,
+   * for values that would make the policy invalid.
+   */
+  List<PolicyFieldError> validate() {
+    List<PolicyFieldError> wrong = new ArrayList<>();
+    form.rule()
+        .map(ruleForm -> ruleForm.withSubmitted(sent).validate(sent))
+        .ifPresent(wrong::addAll);
+    validate(form.blanks(), wrong);
+    List<PolicyFieldError> own =
+        form.rule()
+            .map(ruleForm -> new NewSourceDocument(form.text(), sent).validate())
+            .orElse(List.of());
+    wrong.addAll(own);
+    if (own.isEmpty()) { // The edited policy cannot be built without a valid source document.
+      Set<String> known = wrong.stream().map(PolicyFieldError::name).collect(Collectors.toSet());
+      boolean unruled = known.stream().anyMatch(SectionFormValidator::isRuleField);
+      FieldValidator.wrong(form, sent).stream()
+          .filter(
+              policyFieldError ->
+                  !known.contains(policyFieldError.name())
+                      && !(unruled && isRuleField(policyFieldError.name())))
+          .forEach(wrong::add);
+    }
+    return wrong;
+  }
+
+  private static boolean isRuleField(String field) {
+    return field.startsWith("rule-");
+  }
+
+  private void validate(List<FormField> formFields, List<PolicyFieldError> wrong) {
+    for (FormField blank : formFields) {
+      if (blank.kind() == Kind.WHICH) {
+        form.selectedBranch(blank, sent)
+            .ifPresentOrElse(
+                branch -> validate(branch.blanks(), wrong),
+                () -> {
+                  if (blank.first()
+                      || blank.needed()) { // The other choices are collapsed under "More" and are
+                    // optional.
+                    wrong.add(new PolicyFieldError(blank.name(), "Choose one: " + blank.label()));
+                  }
+                });
+      } else if (blank.needed()
+          && !blank.kind().isOnSeparatePage()
+          && FieldValueMapper.read(blank, sent, Optional.empty()).isEmpty()) {
+        wrong.add(new PolicyFieldError(blank.name(), "Answer this: " + blank.label()));
+      } else if (blank.key().equals("name") && isInvalidName(sent.text(blank.name()))) {
+        wrong.add(new PolicyFieldError(blank.name(), NO_NAME));
+      } else if (hasUnknownReference(blank)) {
+        wrong.add(new PolicyFieldError(blank.name(), FieldValidator.CHOOSE));
+      }
+    }
+  }
+
+  /** Returns whether the text is non-empty but has no letter or digit. */
+  static boolean isInvalidName(String text) {
+    return !text.isEmpty() && text.codePoints().noneMatch(Character::isLetterOrDigit);
+  }
+
+  /** Returns whether a submitted reference is neither an offered option nor the current value. */
+  private boolean hasUnknownReference(FormField blank) {
+    if (blank.kind() != Kind.NAME && blank.kind() != Kind.NAMES) {
+      return false;
+    }
+    List<String> known =
+        Stream.concat(
+                form.text().lexicon().options(blank.names(), form.at(), form.value()).stream()
+                    .map(PolicyFormOption::value),
+                Optional.ofNullable(form.value().get(blank.key())).stream()
+                    .flatMap(current -> FieldValueMapper.toFormValues(blank, current).stream()))
+            .toList();
+    return sent.all(blank.name()).stream()
+        .anyMatch(submitted -> !submitted.isBlank() && !known.contains(submitted));
+  }
+}

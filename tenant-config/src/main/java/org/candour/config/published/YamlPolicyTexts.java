@@ -1,0 +1,277 @@
+package org.candour.config.published;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.casework.request.BundledUpdate;
+import org.candour.casework.request.PolicyTemplate;
+import org.candour.casework.request.PolicyTextService;
+import org.candour.casework.request.TemplateParameters;
+import org.candour.casework.store.StoredCalendar;
+import org.candour.casework.store.policy.ChangedSentence;
+import org.candour.casework.store.policy.PolicyText;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.candour.config.NormalisedDocument;
+import org.candour.config.TemplateCatalogue;
+import org.candour.config.UploadContext;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.edit.ReleaseMetadata;
+import org.candour.config.edit.TextDistance;
+import org.candour.config.edit.ThreeWayMerge;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.form.IdCollisionResolver;
+import org.candour.config.form.RuleNumberCollisionResolver;
+import org.candour.config.mending.ExampleChanges;
+import org.candour.framework.Framework;
+import org.candour.proof.ByteString;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PartnershipId;
+import org.candour.time.WorkingCalendar;
+
+/**
+ * Implements {@link PolicyTextService} for the application layer, using the YAML framework parser
+ * and the bundled policies.
+ */
+@ApplicationScoped
+public class YamlPolicyTexts implements PolicyTextService {
+  private static final LocalDate ANY = LocalDate.EPOCH;
+
+  private static final Pattern IN_FORCE = Pattern.compile("(?m)^in force from: .*$");
+
+  @Override
+  public Map<String, ByteString> bundled() {
+    Map<String, ByteString> texts = new LinkedHashMap<>();
+    BundledFrameworks.partnerships()
+        .forEach(
+            partnership ->
+                texts.put(partnership.value(), ByteString.of(BundledFrameworks.text(partnership))));
+    return texts;
+  }
+
+  @Override
+  public Optional<Integer> outdatedBundledVersion(
+      PartnershipId partnership, List<String> published) {
+    return BundledUpdates.outdatedVersion(partnership, published);
+  }
+
+  @Override
+  public BundledUpdate bundledUpdate(PartnershipId partnership, int since, PolicyText policy) {
+    return BundledUpdates.apply(partnership, since, policy);
+  }
+
+  /** Earlier releases published a bundled text with another date and no other change. */
+  private static ByteString inForceFrom(ByteString text, LocalDate day) {
+    return ByteString.utf8(IN_FORCE.matcher(text.utf8()).replaceFirst("in force from: " + day));
+  }
+
+  @Override
+  public List<PolicyTemplate> templates() {
+    return TemplateCatalogue.all();
+  }
+
+  @Override
+  public ByteString begun(String template, TemplateParameters templateParameters) {
+    return ByteString.utf8(TemplateCatalogue.firstVersionText(template, templateParameters));
+  }
+
+  @Override
+  public String examplesFromTemplate(String template, TemplateParameters templateParameters) {
+    return TemplateCatalogue.examples(template, templateParameters);
+  }
+
+  @Override
+  public ByteString ofSandbox(String text, PartnershipId sandbox, LocalDate day) {
+    String sandboxText = new YamlEdit.Put("partnership", sandbox.value()).applyTo(text);
+    return ByteString.utf8(
+        framework(ByteString.utf8(sandboxText)).inForceFrom().isAfter(day)
+            ? new YamlEdit.Put("in force from", day.toString()).applyTo(sandboxText)
+            : sandboxText);
+  }
+
+  @Override
+  public boolean same(String text, String other) {
+    return ReleaseMetadata.strip(text).equals(ReleaseMetadata.strip(other));
+  }
+
+  @Override
+  public List<Reason> defects(PartnershipId partnership, String text) {
+    return DraftPolicies.defects(text, posted(partnership));
+  }
+
+  private static UploadContext posted(PartnershipId partnership) {
+    return new UploadContext(Optional.of(partnership), Optional.empty());
+  }
+
+  @Override
+  public Map<String, String> regions() {
+    return BankHolidays.regions().stream()
+        .collect(
+            Collectors.toMap(
+                id -> id, YamlPolicyTexts::regionName, (first, same) -> first, TreeMap::new));
+  }
+
+  /** Returns a region's display name, such as "England and Wales" for {@code england-and-wales}. */
+  private static String regionName(String id) {
+    return Stream.of(id.split("-", -1))
+        .map(
+            word ->
+                word.equals("and")
+                    ? word
+                    : word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
+        .collect(Collectors.joining(" "));
+  }
+
+  @Override
+  public Merged merge(String base, String newest, String mine) {
+    if (mine.equals(newest)) {
+      return new Merged(newest, List.of()); // Common for examples, which most changes do not touch.
+    }
+    ThreeWayMerge merge = ThreeWayMerge.of(base, newest, clean(mine));
+    String text = merge.text();
+    for (ThreeWayMerge.Conflict clash : merge.clashes()) {
+      text = clash.applyMineTo(text);
+    }
+    return new Merged(
+        BundledUpdates.mergeMarker(base, mine, text),
+        merge.clashes().stream().map(YamlPolicyTexts::clash).toList());
+  }
+
+  static MergeConflict clash(ThreeWayMerge.Conflict clash) {
+    return new MergeConflict(
+        clash.path(), formatOrEmpty(clash.theirs()), formatOrEmpty(clash.mine()));
+  }
+
+  @Override
+  public int nearest(List<String> texts, List<String> made) {
+    return TextDistance.nearest(texts, made);
+  }
+
+  @Override
+  public PolicyText renumber(
+      String base, String newest, PolicyText policyText, List<String> published) {
+    IdCollisionResolver ids = IdCollisionResolver.of(base, newest, policyText.text());
+    RuleNumberCollisionResolver numbers =
+        RuleNumberCollisionResolver.of(base, newest, ids.policy(), published);
+    return new PolicyText(
+        numbers.applyToPolicy(ids.policy()),
+        numbers.applyToExamples(ids.applyToExamples(policyText.examples())));
+  }
+
+  @Override
+  public List<ChangedSentence> changed(String was, String is) {
+    return DraftPolicies.between(was, is);
+  }
+
+  @Override
+  public List<String> examplesChanged(String was, String is) {
+    return ExampleChanges.between(was, is);
+  }
+
+  @Override
+  public List<ChangedSentence> revertedChanges(String base, String text, String later) {
+    return DraftPolicies.overriddenChanges(base, text, later);
+  }
+
+  @Override
+  public List<ChangedSentence> kept(String base, String text, String later) {
+    return DraftPolicies.retainedChanges(base, text, later);
+  }
+
+  @Override
+  public List<Reason> against(
+      PartnershipId partnership, PolicyText policy, String before, LocalDate since) {
+    return DraftPolicies.publicationBlockers(policy, before, posted(partnership), since);
+  }
+
+  @Override
+  public String released(String text, int version, LocalDate from, String summary) {
+    return DraftPolicies.withReleaseMetadata(text, version, from, summary);
+  }
+
+  @Override
+  public String withoutSubmissionFields(String text, String base) {
+    return DraftPolicies.resetReleaseMetadata(text, base);
+  }
+
+  /**
+   * Applies only unambiguous repairs. An ambiguous text stays as typed, so its warnings persist
+   * until the user fixes it. Lines wrapped by a mail client are always rejoined, since that is
+   * tedious by hand.
+   */
+  private static String clean(String typed) {
+    ErrorCollector asked = new ErrorCollector();
+    return NormalisedDocument.of(ByteString.utf8(typed).array(), asked)
+        .filter(
+            text ->
+                asked.warnings().stream()
+                    .allMatch(frameworkError -> frameworkError.kind() == Kind.BROKEN_LINES))
+        .map(NormalisedDocument::text)
+        .orElse(typed);
+  }
+
+  private static String formatOrEmpty(Optional<Object> part) {
+    return part.map(YamlPolicyTexts::format).orElse("");
+  }
+
+  /** Formats a value with each key on its own line and lists in brackets. */
+  private static String format(Object part) {
+    return part instanceof Map<?, ?> keys
+        ? keys.entrySet().stream()
+            .map(entry -> entry.getKey() + ": " + format(entry.getValue()))
+            .collect(Collectors.joining("\n"))
+        : part instanceof List<?> items
+            ? items.stream()
+                .map(YamlPolicyTexts::format)
+                .collect(Collectors.joining(", ", "[", "]"))
+            : part.toString();
+  }
+
+  @Override
+  public String examples(ByteString text) {
+    return BundledFrameworks.partnerships().stream()
+        .flatMap(
+            partnership ->
+                IntStream.rangeClosed(1, BundledFrameworks.newestVersion(partnership))
+                    .filter(
+                        version ->
+                            inForceFrom(
+                                    ByteString.of(BundledFrameworks.text(partnership, version)),
+                                    ANY)
+                                .equals(inForceFrom(text, ANY)))
+                    .mapToObj(version -> BundledFrameworks.examplesText(partnership, version)))
+        .findFirst()
+        .orElse("");
+  }
+
+  @Override
+  public Framework framework(ByteString text) {
+    FrameworkReadResult reading = new FrameworkReader().read(text.array());
+    return reading
+        .framework()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    reading.defects().stream()
+                        .map(FrameworkError::describe)
+                        .collect(Collectors.joining("\n"))));
+  }
+
+  @Override
+  public WorkingCalendar calendar(String region, StoredCalendar stored) {
+    return BankHolidays.of(region, region, stored.version(), stored.closures());
+  }
+}

@@ -1,0 +1,110 @@
+package org.candour.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.proof.RuleRegister;
+import org.candour.rule.Rule;
+import org.candour.tenancy.PartnershipId;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("Every bundled framework")
+class BundledFrameworkContentTest {
+  static Stream<PartnershipId> shipped() {
+    return BundledFrameworks.partnerships().stream();
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void has_no_validation_errors(PartnershipId partnership) {
+    FrameworkReadResult reading = new FrameworkReader().read(BundledFrameworks.text(partnership));
+    assertEquals(List.of(), reading.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(partnership, reading.framework().orElseThrow().partnership());
+  }
+
+  /**
+   * A partnership may use a published version indefinitely, and its cases are validated against it.
+   */
+  @ParameterizedTest
+  @MethodSource("published")
+  void stays_as_it_was_published(String line) throws IOException, NoSuchAlgorithmException {
+    String[] fields = line.split(" ", -1);
+    PartnershipId partnership = new PartnershipId(fields[0]);
+    int version = Integer.parseInt(fields[1]);
+    byte[] text = BundledFrameworks.text(partnership, version);
+    assertEquals(
+        fields[2], HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text)));
+    assertEquals(version, BundledFrameworks.framework(partnership, version).version());
+    assertEquals(List.of(), new FrameworkReader().read(text).defects());
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void has_the_hash_of_every_version_pinned(PartnershipId partnership) throws IOException {
+    assertThat(published().filter(line -> line.startsWith(partnership.value() + " ")))
+        .hasSize(BundledFrameworks.newestVersion(partnership));
+  }
+
+  static Stream<String> published() throws IOException {
+    try (InputStream in =
+        Objects.requireNonNull(
+            BundledFrameworkContentTest.class.getResourceAsStream("/register/published.txt"))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+          .lines().filter(line -> !line.startsWith("#")).toList().stream();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void is_numbered_as_its_file_is(PartnershipId partnership) {
+    assertEquals(
+        BundledFrameworks.newestVersion(partnership),
+        BundledFrameworks.framework(partnership).version());
+  }
+
+  /** Rule ids come from the rule inventory, which covers each partnership's documents in full. */
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void has_no_rule_that_the_inventory_does_not_know(PartnershipId partnership) {
+    Set<String> unknown = new TreeSet<>(BundledFrameworks.framework(partnership).rules().keySet());
+    unknown.removeAll(inventory());
+    assertEquals(Set.of(), unknown);
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void cites_a_section_for_each_rule_and_says_it_in_a_sentence(PartnershipId partnership) {
+    for (Rule rule : BundledFrameworks.framework(partnership).rules().values()) {
+      assertFalse(rule.cites().section().isBlank(), rule.id().value());
+      assertTrue(rule.says().endsWith("."), rule.id().value());
+      rule.assumed().ifPresent(reading -> assertTrue(reading.endsWith("."), rule.id().value()));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void has_a_business_unit_that_runs_its_reviews(PartnershipId partnership) {
+    assertFalse(BundledFrameworks.framework(partnership).running().isEmpty());
+  }
+
+  private static Set<String> inventory() {
+    return RuleRegister.rows().stream().map(RuleRegister.Row::id).collect(Collectors.toSet());
+  }
+}

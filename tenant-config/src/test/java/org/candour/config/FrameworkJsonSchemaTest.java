@@ -1,0 +1,270 @@
+package org.candour.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.JsonSchema;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import com.networknt.schema.ValidationMessage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.FrameworkError.Category;
+import org.candour.config.tree.YamlNode;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Keeps the published JSON Schema in step with the framework reader, which is the authority. A key
+ * added to either one fails here until it is added to the other. If no test document makes the
+ * reader look for a key, add it to {@code every-key.yaml}.
+ */
+@Tag("thorough")
+@DisplayName("The published schema agrees with the reader")
+class FrameworkJsonSchemaTest {
+  private static final int MORE = Integer.getInteger("candour.bent", 1);
+  private static final FrameworkJsonSchema SCHEMA = FrameworkJsonSchema.read();
+  private static final JsonSchema VALIDATOR =
+      JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+          .getSchema(new String(FrameworkJsonSchema.text(), StandardCharsets.UTF_8));
+
+  static Stream<byte[]> sound() {
+    return Stream.concat(
+        BundledFrameworks.partnerships().stream().map(BundledFrameworks::text),
+        Stream.of(
+            BundledFrameworks.text(BundledFrameworks.example()),
+            SmallFramework.SOUND.getBytes(StandardCharsets.UTF_8),
+            everyKey()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("sound")
+  void every_valid_framework_passes_the_schema(byte[] yaml) {
+    assertEquals(List.of(), describe(new FrameworkReader().read(yaml).defects()));
+    assertEquals(List.of(), messages(MutatedFramework.json(yaml)));
+  }
+
+  @Test
+  void every_key_the_reader_asks_for_is_in_the_schema_at_that_path() {
+    List<String> missing = new ArrayList<>();
+    requestedKeys()
+        .forEach(
+            (part, keys) -> {
+              Set<String> known = SCHEMA.keys(SCHEMA.definition(part)).keySet();
+              keys.stream()
+                  .filter(key -> !known.contains(key))
+                  .forEach(
+                      key ->
+                          missing.add(
+                              "The reader asks for “"
+                                  + key
+                                  + "” in “"
+                                  + part
+                                  + "”. Add it under $defs → "
+                                  + part
+                                  + " → properties of framework.schema.json, with a description"
+                                  + " and an example."));
+            });
+    assertEquals("", String.join("\n", missing));
+  }
+
+  @Test
+  void every_key_of_the_schema_is_asked_for_by_the_reader_at_that_place() {
+    Map<String, Set<String>> asked = requestedKeys();
+    List<String> unread = new ArrayList<>();
+    SCHEMA
+        .parts()
+        .forEach(
+            (part, schema) ->
+                SCHEMA.keys(schema).keySet().stream()
+                    .filter(key -> !asked.getOrDefault(part, Set.of()).contains(key))
+                    .forEach(
+                        key ->
+                            unread.add(
+                                "The schema knows “"
+                                    + key
+                                    + "” in “"
+                                    + part
+                                    + "”, and the reader never asked for it there. Read it, take it"
+                                    + " out of framework.schema.json, or use it in"
+                                    + " every-key.yaml.")));
+    assertEquals("", String.join("\n", unread));
+  }
+
+  @Test
+  void a_mutated_framework_has_a_structural_error_exactly_when_the_schema_rejects_it() {
+    Random random = new Random(20260401);
+    List<String> apart = new ArrayList<>();
+    int refused = 0;
+    int all = 0;
+    for (byte[] yaml : sound().toList()) {
+      JsonNode sound = MutatedFramework.json(yaml);
+      int times = (yaml.length < 25_000 ? 60 : 6) * MORE;
+      for (int i = 0; i < times; i++) {
+        MutatedFramework bent = new MutatedFramework(sound, random);
+        mutate(bent, i % 4);
+        List<String> defects = structural(bent);
+        List<String> messages = messages(bent.root());
+        all++;
+        refused += messages.isEmpty() ? 0 : 1;
+        if (defects.isEmpty() != messages.isEmpty()) {
+          apart.add(bent.description() + "\n  reader: " + defects + "\n  schema: " + messages);
+        }
+      }
+    }
+    System.out.println("schema and reader: " + all + " bent documents, refused " + refused);
+    assertTrue(refused > all / 3, "most of them are still sound: " + refused);
+    assertEquals("", String.join("\n", apart.subList(0, Math.min(12, apart.size()))));
+  }
+
+  @Test
+  void every_key_has_a_description_and_an_example() {
+    SCHEMA
+        .parts()
+        .forEach(
+            (part, schema) ->
+                SCHEMA
+                    .keys(schema)
+                    .forEach(
+                        (key, takes) -> {
+                          assertTrue(
+                              FrameworkJsonSchema.text(takes, "description")
+                                  .orElse("")
+                                  .endsWith("."),
+                              part + ": " + key);
+                          assertFalse(
+                              FrameworkJsonSchema.texts(takes, "examples").isEmpty(),
+                              part + ": " + key);
+                        }));
+  }
+
+  @Test
+  void the_reference_page_has_a_section_per_part_and_a_row_per_key() throws IOException {
+    String page = LanguageReferenceGenerator.markdown();
+    SCHEMA
+        .parts()
+        .forEach(
+            (part, schema) -> {
+              assertTrue(
+                  page.contains("\n## " + FrameworkJsonSchema.text(schema, "title").orElseThrow()),
+                  part);
+              SCHEMA
+                  .keys(schema)
+                  .keySet()
+                  .forEach(key -> assertTrue(page.contains("| `" + key + "` |"), part + key));
+            });
+    Path target = Files.createDirectories(Path.of("target"));
+    Files.writeString(target.resolve("framework-reference.md"), page);
+  }
+
+  private static void mutate(MutatedFramework bent, int how) {
+    switch (how) {
+      case 0 -> bent.unknownKey();
+      case 1 -> bent.missingKey();
+      case 2 -> bent.wrongType();
+      default -> bent.wrongWord();
+    }
+  }
+
+  private static List<String> structural(MutatedFramework bent) {
+    return describe(
+        new FrameworkReader()
+            .read(bent.bytes()).defects().stream()
+                .filter(d -> d.kind().sort() == Category.STRUCTURE)
+                .toList());
+  }
+
+  private static List<String> messages(JsonNode json) {
+    return VALIDATOR.validate(json).stream().map(ValidationMessage::toString).limit(5).toList();
+  }
+
+  private static List<String> describe(List<FrameworkError> defects) {
+    return defects.stream().map(FrameworkError::describe).toList();
+  }
+
+  /**
+   * Returns the keys that the reader looks for in the valid frameworks, grouped by schema
+   * definition.
+   */
+  private static Map<String, Set<String>> requestedKeys() {
+    Map<String, Set<String>> asked = new TreeMap<>();
+    sound()
+        .forEach(
+            yaml ->
+                new FrameworkReader()
+                    .read(
+                        yaml,
+                        UploadContext.unknown(),
+                        new ErrorCollector(
+                            (place, keys) ->
+                                asked
+                                    .computeIfAbsent(
+                                        part(place.path()), definition -> new TreeSet<>())
+                                    .addAll(keys))));
+    return asked;
+  }
+
+  /** Returns the schema definition that applies at a document path. */
+  private static String part(String path) {
+    Set<YamlNode.Keys> here = SCHEMA.applicableSchemas(SCHEMA.root());
+    for (String step : path.isEmpty() ? new String[0] : path.replace("[", ".[").split("\\.")) {
+      Set<YamlNode.Keys> next = new LinkedHashSet<>();
+      here.forEach(
+          schema -> below(schema, step).ifPresent(s -> next.addAll(SCHEMA.applicableSchemas(s))));
+      here = next;
+    }
+    Map<String, YamlNode.Keys> parts = new LinkedHashMap<>(SCHEMA.parts());
+    parts.values().retainAll(here);
+    assertEquals(
+        1,
+        parts.size(),
+        "The reader reads a set of keys at "
+            + path
+            + ", and the schema has "
+            + parts.keySet()
+            + " there. Add a part of its own under $defs, with unevaluatedProperties false.");
+    return parts.keySet().iterator().next();
+  }
+
+  private static Optional<YamlNode.Keys> below(YamlNode.Keys schema, String step) {
+    if (step.startsWith("[")) {
+      return keys(schema, "items");
+    }
+    return Optional.ofNullable(FrameworkJsonSchema.childSchemas(schema, "properties").get(step))
+        .or(() -> keys(schema, "additionalProperties"));
+  }
+
+  private static Optional<YamlNode.Keys> keys(YamlNode.Keys schema, String key) {
+    return schema.at(key).filter(YamlNode.Keys.class::isInstance).map(YamlNode.Keys.class::cast);
+  }
+
+  private static byte[] everyKey() {
+    try (InputStream in = FrameworkJsonSchemaTest.class.getResourceAsStream("/every-key.yaml")) {
+      return Objects.requireNonNull(in).readAllBytes();
+    } catch (IOException e) {
+      throw new java.io.UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,202 @@
+package org.candour.config.form;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.config.FrameworkReader;
+import org.candour.config.UploadContext;
+import org.candour.config.plain.PlainPolicy;
+import org.candour.config.plain.PolicyChapter;
+import org.candour.config.plain.PolicyClause;
+import org.candour.config.plain.PolicyStatement;
+import org.candour.framework.Framework;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class EditTargetTest {
+  private static final int SAMPLE = 12;
+  private static final long SEED = 20260318L;
+
+  /** Every sentence links to a form, so that no user has to edit YAML. */
+  @Test
+  void everySentenceOfEveryFrameworkCanBeChanged() {
+    Map<String, Integer> looks = new TreeMap<>();
+    List<String> without = new ArrayList<>();
+    EditablePolicyFixtures.frameworks()
+        .forEach(
+            text -> {
+              for (PolicyClause clause : policy(text).clauses().toList()) {
+                for (PolicyStatement policyStatement : clause.statements()) {
+                  EditTarget spot =
+                      EditTarget.of(text, policyStatement.at(), clause.rule().id().value());
+                  looks.merge(spot.look().name(), 1, Integer::sum);
+                  if (!spot.hasForm() || !isEditable(text, spot)) {
+                    without.add(policyStatement.at() + ": " + policyStatement.says());
+                  }
+                }
+              }
+            });
+    System.out.println("sentences and where they are changed: " + looks);
+    assertEquals(List.of(), without);
+  }
+
+  /** Checks that the section exists or can be added to one that does. */
+  private static boolean isEditable(EditablePolicy text, EditTarget spot) {
+    return text.layout().has(spot.at()) || text.layout().has(EditablePolicy.parentPath(spot.at()));
+  }
+
+  @Test
+  void aRuleLeadsToTheOnePartThatCarriesIt() {
+    EditablePolicy text = EditablePolicyFixtures.of("fenmoor");
+    assertEquals(
+        new EditTarget(
+            EditTarget.EditorKind.FORM,
+            "reviews.joint-review.steps.published.limits[1]",
+            "limit",
+            ""),
+        EditTarget.of(text, "reviews.joint-review.steps.published.limits", "FM-H-06"));
+    assertEquals(
+        new EditTarget(
+            EditTarget.EditorKind.FORM,
+            "reviews.joint-review.steps.acknowledged",
+            "limit keys",
+            ""),
+        EditTarget.of(text, "reviews.joint-review.steps.acknowledged.limits", "FM-F-02"));
+    assertEquals(
+        new EditTarget(EditTarget.EditorKind.FORM, "bodies.case-committee.quorum", "quorum", ""),
+        EditTarget.of(text, "bodies.case-committee.quorum", "FM-C-03"));
+  }
+
+  /** A setting next to a step's time limit has the same rule but is a separate edit target. */
+  @Test
+  void aTimeLimitLeadsToNothingBesideIt() {
+    EditablePolicy text = EditablePolicyFixtures.of("stockport");
+    List<String> steps =
+        text.layout().paths().stream()
+            .filter(path -> path.matches(".*\\.steps\\.[^.]+\\.set by case"))
+            .map(EditablePolicy::parentPath)
+            .toList();
+    assertTrue(steps.size() > 1, steps::toString);
+    for (String step : steps) {
+      String rule = (String) text.keys(step).get("rule");
+      assertEquals(
+          new EditTarget(EditTarget.EditorKind.FORM, step, "limit keys", ""),
+          EditTarget.of(text, step + ".limits", rule));
+    }
+  }
+
+  /** A sentence and the section that its remove action deletes. */
+  private record Removal(
+      EditablePolicy text, PolicyChapter section, PolicyClause of, PolicyStatement one, String at) {
+    /** Returns every removal offered in a chapter and its subchapters. */
+    static Stream<Removal> in(EditablePolicy text, PolicyChapter section) {
+      Stream<Removal> own =
+          section.clauses().stream()
+              .flatMap(
+                  clause ->
+                      clause.statements().stream()
+                          .flatMap(
+                              policyStatement ->
+                                  EditTarget.removablePath(text, clause, policyStatement).stream()
+                                      .map(
+                                          at ->
+                                              new Removal(
+                                                  text, section, clause, policyStatement, at))));
+      return Stream.concat(own, section.chapters().stream().flatMap(below -> in(text, below)));
+    }
+
+    /**
+     * Reports a problem if the sentence survives the removal or unrelated sentences of its section
+     * disappear.
+     */
+    List<String> problems() {
+      PlainPolicy after =
+          ParsedDraft.policy(PolicySectionRemoval.of(text, at).text(), UploadContext.unknown())
+              .orElseThrow();
+      Set<List<Object>> left = comparisonKey(after.clauses(), true);
+      Set<List<Object>> about = comparisonKey(after.clauses(), false);
+      return section.clauses().stream()
+          .flatMap(
+              clause ->
+                  clause.statements().stream()
+                      .filter(
+                          policyStatement ->
+                              (policyStatement.equals(one) && clause.equals(of))
+                                  ? left.contains(comparisonKey(clause, policyStatement, true))
+                                  : (isOther(policyStatement)
+                                      && !about.contains(
+                                          comparisonKey(clause, policyStatement, false)))))
+          .map(policyStatement -> at + " beside “" + one.says() + "”: " + policyStatement.says())
+          .toList();
+    }
+
+    private boolean isOther(PolicyStatement policyStatement) {
+      return !policyStatement.at().equals(one.at()) && !policyStatement.at().startsWith(at);
+    }
+
+    private static Set<List<Object>> comparisonKey(Stream<PolicyClause> clauses, boolean whole) {
+      return clauses
+          .flatMap(
+              clause ->
+                  clause.statements().stream()
+                      .map(policyStatement -> comparisonKey(clause, policyStatement, whole)))
+          .collect(Collectors.toSet());
+    }
+
+    /** Returns a comparison key: the sentence with its rule, or only its topic. */
+    private static List<Object> comparisonKey(
+        PolicyClause clause, PolicyStatement policyStatement, boolean whole) {
+      return List.of(
+          clause.rule().id(),
+          policyStatement.at(),
+          policyStatement.topic(),
+          whole ? policyStatement : "");
+    }
+  }
+
+  private static List<Removal> removals() {
+    return EditablePolicyFixtures.frameworks()
+        .flatMap(
+            text ->
+                policy(text).chapters().stream()
+                    .flatMap(policyChapter -> Removal.in(text, policyChapter)))
+        .toList();
+  }
+
+  @Test
+  void removingASentenceRemovesExactlyWhatItDescribes() {
+    List<Removal> all = new ArrayList<>(removals());
+    Collections.shuffle(all, new Random(SEED));
+    assertTrue(all.size() > SAMPLE, () -> "only " + all.size());
+    assertEquals(
+        List.of(),
+        all.stream().limit(SAMPLE).flatMap(removal -> removal.problems().stream()).toList());
+  }
+
+  @Test
+  @Tag("long")
+  void removalIsExactForEverySentence() {
+    assertEquals(
+        List.of(), removals().stream().flatMap(removal -> removal.problems().stream()).toList());
+  }
+
+  private static PlainPolicy policy(EditablePolicy text) {
+    Framework framework =
+        new FrameworkReader()
+            .read(text.yaml().getBytes(StandardCharsets.UTF_8))
+            .framework()
+            .orElseThrow();
+    assertTrue(framework.version() > 0);
+    return PlainPolicy.of(framework);
+  }
+}

@@ -1,0 +1,212 @@
+package org.candour.config.form;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.config.UploadContext;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.part.InformalInputNormaliser;
+import org.candour.config.plain.InvalidSectionMask;
+import org.candour.config.plain.PlainPolicy;
+import org.candour.config.plain.PolicyStatement;
+import org.junit.jupiter.api.Test;
+
+class FieldValidatorTest {
+  private static final EditablePolicy FENMOOR = EditablePolicyFixtures.of("fenmoor");
+  private static final String FORUM = "bodies.learning-forum.quorum";
+
+  @Test
+  void anInvalidNumberIsRefusedAtItsField() {
+    PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
+    PolicyFormSubmission sent = sent(quorum, Map.of("at-least", List.of("banana")));
+    assertEquals(
+        List.of(
+            new PolicyFieldError(
+                "at-least", "Enter a whole number from 1 to 99, or a share such as half or 2/3")),
+        quorum.validate(quorum.normalise(sent)));
+  }
+
+  /** A user who starts a quorum sees all missing and invalid fields at once. */
+  @Test
+  void allFieldErrorsAreReportedAtOnce() {
+    PolicySectionForm first =
+        PolicySectionForm.of(FENMOOR, "bodies.learning-forum.decides by", "way to decide");
+    assertFalse(first.validate(sent(first, Map.of())).isEmpty());
+    PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
+    PolicyFormSubmission sent =
+        sent(quorum, Map.of("at-least", List.of("banana"), "rule-says", List.of("")));
+    assertEquals(
+        List.of("rule-says", "at-least"),
+        quorum.validate(quorum.normalise(sent)).stream().map(PolicyFieldError::name).toList());
+  }
+
+  @Test
+  void aNumberInWordsIsUnderstood() {
+    PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
+    assertEquals(
+        FENMOOR.yaml().replace("at least: 2, of: different", "at least: 6, of: different"),
+        saved(quorum, Map.of("at-least", List.of("Six "))));
+  }
+
+  @Test
+  void howManyIsUnderstoodAsPeopleSayIt() {
+    Map<String, String> meant =
+        Map.of("3 people", "3", "At least four members", "4", "50%", "half", "two thirds", "2/3");
+    meant.forEach(
+        (typed, count) -> assertEquals(count, InformalInputNormaliser.normaliseCount(typed)));
+    PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
+    assertEquals(
+        FENMOOR.yaml().replace("at least: 2, of: different", "at least: 3, of: different"),
+        saved(quorum, Map.of("at-least", List.of("3 people"))));
+  }
+
+  /** The policy states the base of a majority differently from that of a fixed number of people. */
+  @Test
+  void aMajorityIsAcceptedAndRemoteAttendanceIsOptional() {
+    PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
+    Map<String, List<String>> answers =
+        Map.of("at-least", List.of("A majority"), "of", List.of(), "online", List.of());
+    String changed = saved(quorum, answers);
+    ParsedDraft read = ParsedDraft.of(changed, UploadContext.unknown());
+    assertEquals(List.of(), read.defects());
+    assertEquals(
+        List.of(
+            "More than half of the filled seats. Only members and their deputies count, each person"
+                + " once."),
+        sentences(read.policy().orElseThrow(), FORUM));
+    PolicySectionForm again =
+        PolicySectionForm.of(EditablePolicy.of(changed).orElseThrow(), FORUM, "quorum");
+    assertEquals(List.of("a majority"), again.currentValues().get("at-least"));
+    assertEquals(
+        List.of("of"),
+        quorum.validate(sent(quorum, Map.of("at-least", List.of("half")))).stream()
+            .map(PolicyFieldError::name)
+            .toList());
+  }
+
+  @Test
+  void anAmountIsUnderstoodWithItsUnit() {
+    PolicySectionForm limit =
+        PolicySectionForm.of(
+            FENMOOR, "reviews.joint-review.steps.findings", FormFieldFactory.LIMIT);
+    String field = field(limit, "30");
+    for (String typed : List.of("10", "ten", "10 working days", "Ten working days")) {
+      assertEquals(
+          FENMOOR.yaml().replace("within: 30 days", "within: 10 working days"),
+          saved(limit, Map.of(field, List.of(typed), field + ".unit", List.of("working days"))));
+    }
+    PolicyFormSubmission sent = sent(limit, Map.of(field, List.of("soon")));
+    assertEquals(
+        List.of(
+            new PolicyFieldError(
+                field, "Enter an amount such as 5 working days, 24 hours or 6 months")),
+        limit.validate(limit.normalise(sent)));
+  }
+
+  /** For every field, a value that the form does not offer never reaches the policy. */
+  @Test
+  void everyKindOfFieldRejectsInvalidValues() {
+    List<String> taken = new ArrayList<>();
+    Set<String> fields = new HashSet<>();
+    for (String at : FENMOOR.layout().paths()) {
+      Optional<String> part = PolicySectionActions.definitionName(at);
+      if (part.isPresent() && FENMOOR.layout().value(at).orElse("") instanceof Map<?, ?>) {
+        PolicySectionForm form = PolicySectionForm.of(FENMOOR, at, part.get());
+        for (FormField blank : form.blanks()) {
+          boolean offers =
+              switch (blank.kind()) {
+                case YES_NO, WORD, WORDS, NAME, NAMES, STEPS, AMOUNT -> true;
+                default -> false;
+              };
+          if (offers
+              && form.value().containsKey(blank.key())
+              && fields.add(blank.kind() + " " + blank.names())) {
+            PolicyFormSubmission sent = sent(form, Map.of(blank.name(), List.of("no such thing")));
+            if (form.validate(form.normalise(sent)).stream()
+                .noneMatch(policyFieldError -> policyFieldError.name().equals(blank.name()))) {
+              taken.add(at + ": " + blank.name() + " " + blank.kind());
+            }
+          }
+        }
+      }
+    }
+    assertTrue(fields.size() > 12, "fields: " + fields);
+    assertEquals("", String.join("\n", taken));
+  }
+
+  /** A new partnership bases its first choices on documents that its policy does not list yet. */
+  @Test
+  void aRuleCanCiteADocumentAddedInTheSameForm() {
+    PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
+    Map<String, List<String>> own =
+        Map.of(
+            RuleForm.DOCUMENT, List.of(NewSourceDocument.OWN),
+            RuleForm.SECTION, List.of("page 2"),
+            NewSourceDocument.NAME, List.of("Terms of reference, 2026"));
+    String changed = saved(quorum, own);
+    EditablePolicy text = EditablePolicy.of(changed).orElseThrow();
+    assertEquals(
+        Optional.of("Terms of reference, 2026"),
+        text.layout().value("documents.Terms of reference 2026"));
+    assertEquals(
+        Optional.of("Terms of reference 2026, page 2"), text.layout().value(FORUM + ".cites"));
+    assertEquals(List.of(), ParsedDraft.of(changed, UploadContext.unknown()).defects());
+    assertEquals(
+        List.of(new PolicyFieldError(NewSourceDocument.NAME, "Enter the name of your document")),
+        quorum.validate(sent(quorum, Map.of(RuleForm.DOCUMENT, List.of(NewSourceDocument.OWN)))));
+  }
+
+  /** The fallback that the engine uses for an invalid number must not be shown as a rule. */
+  @Test
+  void unreadableValuesAreNotDescribed() {
+    String bent = new YamlEdit.Put(FORUM + ".at least", "banana").applyTo(FENMOOR.yaml());
+    PlainPolicy policy = ParsedDraft.of(bent, UploadContext.unknown()).policy().orElseThrow();
+    List<String> quorum = sentences(policy, FORUM);
+    assertEquals(List.of(InvalidSectionMask.PLACEHOLDER), quorum);
+    PlainPolicy sound =
+        ParsedDraft.of(FENMOOR.yaml(), UploadContext.unknown()).policy().orElseThrow();
+    assertFalse(sentences(sound, FORUM).contains(InvalidSectionMask.PLACEHOLDER));
+    assertEquals(
+        sentences(sound, "bodies.practice-panel.quorum"),
+        sentences(policy, "bodies.practice-panel.quorum"));
+  }
+
+  private static List<String> sentences(PlainPolicy policy, String at) {
+    return policy
+        .clauses()
+        .flatMap(clause -> clause.statements().stream())
+        .filter(policyStatement -> policyStatement.at().equals(at))
+        .map(PolicyStatement::says)
+        .toList();
+  }
+
+  private static String field(PolicySectionForm form, String shows) {
+    return form.currentValues().entrySet().stream()
+        .filter(e -> e.getValue().equals(List.of(shows)))
+        .findFirst()
+        .orElseThrow()
+        .getKey();
+  }
+
+  private static PolicyFormSubmission sent(
+      PolicySectionForm form, Map<String, List<String>> answers) {
+    Map<String, List<String>> all = new HashMap<>(form.currentValues());
+    all.putAll(answers);
+    return name -> all.getOrDefault(name, List.of());
+  }
+
+  private static String saved(PolicySectionForm form, Map<String, List<String>> answers) {
+    PolicyFormSubmission sent = form.normalise(sent(form, answers));
+    assertEquals(List.of(), form.validate(sent));
+    return YamlEdits.apply(form.text().yaml(), form.edits(sent));
+  }
+}

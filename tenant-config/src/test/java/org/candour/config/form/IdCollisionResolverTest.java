@@ -1,0 +1,82 @@
+package org.candour.config.form;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.UploadContext;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.edit.ThreeWayMerge;
+import org.candour.config.edit.YamlEdit;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Two new things of one name have two ids")
+class IdCollisionResolverTest {
+  private static final EditablePolicy TEXT = EditablePolicyFixtures.of("fenmoor");
+  private static final String STEPS = "reviews.joint-review.steps";
+  private static final String ASKS = "reviews.partner-audit.steps.questions.asks";
+
+  /** Adds the item as a form does, deriving its id from its name. */
+  private static String added(String at, Object what) {
+    String id = PolicyIdGenerator.of("Harbour watch", IdNamespaces.taken(TEXT, at));
+    return new YamlEdit.Add(at, Optional.of(id), what).applyTo(TEXT.yaml());
+  }
+
+  private static String merged(String newest, String myText) {
+    ThreeWayMerge merge =
+        ThreeWayMerge.of(
+            TEXT.yaml(), newest, IdCollisionResolver.of(TEXT.yaml(), newest, myText).policy());
+    assertEquals(List.of(), merge.clashes());
+    assertEquals(
+        List.of(),
+        ParsedDraft.of(merge.text(), UploadContext.unknown()).defects().stream()
+            .map(FrameworkError::describe)
+            .toList());
+    return merge.text();
+  }
+
+  private static boolean has(String yaml, String path) {
+    return EditablePolicy.of(yaml).orElseThrow().layout().has(path);
+  }
+
+  @Test
+  void whatever_kinds_of_owner_they_are() {
+    Map<String, Object> kinds =
+        Map.of(
+            "agencies", Map.of("name", "Harbour watch"),
+            "tags", "Harbour watch",
+            "outside", "The harbour watch");
+    kinds.forEach(
+        (hers, otherOwner) ->
+            kinds.forEach(
+                (his, other) -> {
+                  if (!hers.equals(his)) {
+                    String both = merged(added(hers, otherOwner), added(his, other));
+                    assertTrue(has(both, hers + ".harbour-watch"), both);
+                    assertTrue(has(both, his + ".harbour-watch-2"), both);
+                    assertEquals(both, merged(both, added(his, other)), "sent again");
+                  }
+                }));
+  }
+
+  @Test
+  void and_references_to_the_second_are_updated() {
+    String hers = added("outside", "The harbour watch");
+    String his = added("agencies", Map.of("name", "Harbour watch"));
+    String who = STEPS + ".acknowledged.who";
+    String both = merged(hers, new YamlEdit.Put(who, "harbour-watch").applyTo(his));
+    assertEquals(
+        Optional.of("harbour-watch-2"), EditablePolicy.of(both).orElseThrow().layout().value(who));
+  }
+
+  @Test
+  void a_fact_and_a_question_too() {
+    String fact = added("facts", Map.of("name", "Harbour watch", "takes", "yes or no"));
+    String question = added(ASKS, Map.of("name", "Harbour watch", "takes", "yes or no"));
+    String both = merged(fact, question);
+    assertTrue(has(both, ASKS + ".harbour-watch-2"), both);
+  }
+}

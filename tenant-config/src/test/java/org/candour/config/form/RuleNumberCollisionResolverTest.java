@@ -1,0 +1,109 @@
+package org.candour.config.form;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.FrameworkReader;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.edit.ThreeWayMerge;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A new rule has a number of its own")
+class RuleNumberCollisionResolverTest {
+  private static final EditablePolicy TEXT = EditablePolicyFixtures.of("stockport");
+  private static final String PANEL = "bodies.learning-and-improvement-panel.quorum";
+  private static final String BOARD = "bodies.safeguarding-board.quorum";
+
+  /**
+   * Adds a quorum as a form does, taking the next rule number from the text that the form was
+   * opened on.
+   */
+  private static String quorum(EditablePolicy text, String at, String says) {
+    return new YamlEdit.Put(
+            at,
+            Map.of(
+                "rule", PolicyIdGenerator.rule("ST-A-01", text.rules()),
+                "says", says,
+                "cites", "Policy",
+                "level", "inform",
+                "at least", "3",
+                "online", "counts"))
+        .applyTo(text.yaml());
+  }
+
+  private static String merged(String newest, String myText, List<String> published) {
+    RuleNumberCollisionResolver numbers =
+        RuleNumberCollisionResolver.of(TEXT.yaml(), newest, myText, published);
+    ThreeWayMerge merge = ThreeWayMerge.of(TEXT.yaml(), newest, numbers.applyToPolicy(myText));
+    assertEquals(List.of(), merge.clashes());
+    assertEquals(
+        List.of(),
+        new FrameworkReader()
+            .read(merge.text().getBytes(StandardCharsets.UTF_8)).defects().stream()
+                .map(FrameworkError::describe)
+                .toList());
+    return merge.text();
+  }
+
+  private static Optional<Object> number(String yaml, String at) {
+    return EditablePolicy.of(yaml).orElseThrow().layout().value(at + ".rule");
+  }
+
+  @Test
+  void where_two_forms_were_open_at_once() {
+    String hers = quorum(TEXT, PANEL, "Three must be there.");
+    String his = quorum(TEXT, BOARD, "Three must be there.");
+    String both = merged(hers, his, List.of());
+    assertEquals(Optional.of("ST-A-10"), number(both, PANEL));
+    assertEquals(Optional.of("ST-A-11"), number(both, BOARD));
+    assertEquals(both, merged(both, his, List.of()), "sent again it is still the same rule");
+  }
+
+  @Test
+  void also_where_only_a_version_that_was_published_meanwhile_has_it() {
+    String published = quorum(TEXT, PANEL, "Three must be there.");
+    String his = quorum(TEXT, BOARD, "Ten must be there.");
+    assertEquals(
+        Optional.of("ST-A-11"), number(merged(TEXT.yaml(), his, List.of(published)), BOARD));
+  }
+
+  @Test
+  void and_the_examples_use_that_number() {
+    RuleNumberCollisionResolver numbers =
+        RuleNumberCollisionResolver.of(
+            TEXT.yaml(), quorum(TEXT, PANEL, "Three."), quorum(TEXT, BOARD, "Ten."), List.of());
+    assertEquals(
+        "rules: [ST-A-11, ST-A-100]\ndue: { ST-A-11: 2026-01-05 }",
+        numbers.applyToExamples("rules: [ST-A-10, ST-A-100]\ndue: { ST-A-10: 2026-01-05 }"));
+  }
+
+  @Test
+  void or_is_given_one_where_another_has_the_same_already() {
+    EditablePolicy hers =
+        EditablePolicy.of(quorum(TEXT, PANEL, "Three must be there.")).orElseThrow();
+    String same =
+        hers.yaml()
+            .replaceFirst(
+                "quorum: not set",
+                "quorum: { rule: ST-A-10, says: Ten must be there., cites: Policy, level: inform,"
+                    + " at least: 10, online: counts }");
+    EditablePolicy both = EditablePolicy.of(same).orElseThrow();
+    PolicySectionForm form = PolicySectionForm.of(both, BOARD, "quorum");
+    assertEquals("Ten must be there.", form.rule().orElseThrow().says(), "its own words");
+    assertEquals("Three must be there.", form.rule().orElseThrow().twin());
+    assertEquals(0, form.rule().orElseThrow().others());
+
+    Map<String, List<String>> sent = new HashMap<>(form.currentValues());
+    assertEquals(List.of(), form.edits(name -> sent.getOrDefault(name, List.of())));
+    sent.put(RuleForm.NUMBER, List.of("own"));
+    String mended = YamlEdits.apply(same, form.edits(name -> sent.getOrDefault(name, List.of())));
+    assertEquals(same.replace("ST-A-10, says: Ten", "ST-A-11, says: Ten"), mended);
+  }
+}

@@ -1,0 +1,363 @@
+package org.candour.config.paths;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.body.Actor;
+import org.candour.body.AttendanceClass;
+import org.candour.body.MeetingMode;
+import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.Appointments;
+import org.candour.body.appointment.HoldsPost;
+import org.candour.body.appointment.HoldsSeat;
+import org.candour.body.appointment.WorksFor;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.criteria.Facts;
+import org.candour.criteria.Value;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.Ruling;
+import org.candour.framework.Framework;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
+import org.candour.journal.Sitting;
+import org.candour.quorum.vote.Vote;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+import org.candour.time.AtInstant;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
+import org.candour.time.OnDate;
+import org.candour.time.WorkingCalendar;
+
+/** Drives one fictional case through a bundled framework, entry by entry, as its users would. */
+final class CaseDriver {
+  static final String REVIEW = "review-1";
+  private static final WorkingCalendar CALENDAR = BankHolidays.of("england-and-wales");
+  private static final LocalDate LONG_AGO = LocalDate.of(2010, 1, 1);
+
+  private final Framework framework;
+  private final List<Appointment> appointments = new ArrayList<>();
+  private final List<JournalEntry> journal = new ArrayList<>();
+  private final Map<String, List<JournalEntry>> bodies = new HashMap<>();
+  private Instant now = Instant.parse("2026-03-02T09:00:00Z");
+  private PersonId who = new PersonId("nobody");
+  private EntryBasis basis = EntryBasis.ACT;
+  private Optional<String> why = Optional.empty();
+  private Optional<EventTime> happened = Optional.empty();
+  private int items;
+
+  private CaseDriver(Framework framework) {
+    this.framework = framework;
+  }
+
+  static CaseDriver of(String partnership) {
+    return of(BundledFrameworks.framework(new PartnershipId(partnership)));
+  }
+
+  static CaseDriver of(Framework framework) {
+    return new CaseDriver(framework);
+  }
+
+  /** Appoints a holder to each post. The person's id is the post's id. */
+  CaseDriver post(String... posts) {
+    for (String post : posts) {
+      String agency = framework.posts().get(post).agency().orElse("the-team");
+      appointments.add(
+          new Appointment(
+              new PersonId(post), agency, new HoldsPost(post), LONG_AGO, Optional.empty()));
+    }
+    return this;
+  }
+
+  CaseDriver seat(String person, String agency, String body, String seat) {
+    appointments.add(
+        new Appointment(
+            new PersonId(person), agency, new HoldsSeat(body, seat), LONG_AGO, Optional.empty()));
+    return this;
+  }
+
+  CaseDriver worksFor(String person, String agency) {
+    appointments.add(
+        new Appointment(
+            new PersonId(person), agency, new WorksFor(agency), LONG_AGO, Optional.empty()));
+    return this;
+  }
+
+  /** Sets the clock to nine in the morning on this day. */
+  CaseDriver on(String day) {
+    now = LocalDate.parse(day).atTime(LocalTime.of(9, 0)).atZone(LondonTime.LONDON).toInstant();
+    return this;
+  }
+
+  /** Advances the clock. */
+  CaseDriver later(Duration by) {
+    now = now.plus(by);
+    return this;
+  }
+
+  /** Sets the acting user. */
+  CaseDriver by(String person) {
+    who = new PersonId(person);
+    basis = EntryBasis.ACT;
+    why = Optional.empty();
+    happened = Optional.empty();
+    return this;
+  }
+
+  /** Makes the next entries reports of what happened on this day. */
+  CaseDriver reporting(String day) {
+    basis = EntryBasis.REPORT;
+    happened = Optional.of(new OnDate(LocalDate.parse(day)));
+    return this;
+  }
+
+  CaseDriver because(String reason) {
+    why = Optional.of(reason);
+    return this;
+  }
+
+  private Proposal proposal(List<JournalEvent> what) {
+    return new Proposal(
+        what, happened.orElse(new AtInstant(now)), now, new Actor(who, "somebody"), basis, why);
+  }
+
+  CaseFile caseFile() {
+    return new CaseFile(
+        JournalSubject.ofCase("case"),
+        journal,
+        history(),
+        CALENDAR,
+        new Appointments(appointments));
+  }
+
+  private FrameworkHistory history() {
+    return new FrameworkHistory(List.of(framework));
+  }
+
+  /** Submits the events to the engine and appends them if they are accepted. */
+  Ruling submit(JournalEvent... what) {
+    Ruling ruling = Engine.validate(caseFile(), proposal(List.of(what)));
+    if (ruling instanceof Ruling.Admitted admitted) {
+      journal.addAll(admitted.entries());
+    }
+    return ruling;
+  }
+
+  /** Submits the events and fails the test, with the reasons, if they are refused. */
+  CaseDriver does(JournalEvent... what) {
+    Ruling ruling = submit(what);
+    if (ruling instanceof Ruling.Refused refused) {
+      throw new AssertionError("refused: " + describe(refused.reasons()));
+    }
+    return this;
+  }
+
+  /** Asserts that the events are refused and returns the reasons as text. */
+  String refused(JournalEvent... what) {
+    Ruling ruling = submit(what);
+    if (ruling instanceof Ruling.Refused refused) {
+      return describe(refused.reasons());
+    }
+    throw new AssertionError("admitted, but should have been refused");
+  }
+
+  private static String describe(List<Reason> reasons) {
+    StringBuilder all = new StringBuilder();
+    for (Reason r : reasons) {
+      all.append(r.rule().map(rule -> rule.id() + ": ").orElse(""))
+          .append(r.says())
+          .append(r.remedy().map(m -> " [" + m + "]").orElse(""))
+          .append('\n');
+    }
+    return all.toString();
+  }
+
+  CaseDriver refers(
+      String type, String agency, Map<String, Value> facts, Map<String, Value> answers) {
+    return does(
+        new JournalEvent.CaseOpened("T-2026-0001"),
+        new JournalEvent.FactsRecorded(facts),
+        new JournalEvent.ReviewOpened(REVIEW, type, agency, answers));
+  }
+
+  JournalEvent done(String step) {
+    return new JournalEvent.StepDone(REVIEW, step, Optional.empty(), Optional.empty(), Map.of());
+  }
+
+  JournalEvent done(String step, String answer) {
+    return new JournalEvent.StepDone(REVIEW, step, Optional.empty(), Optional.of(answer), Map.of());
+  }
+
+  JournalEvent done(String step, Map<String, Value> answers) {
+    return new JournalEvent.StepDone(REVIEW, step, Optional.empty(), Optional.empty(), answers);
+  }
+
+  JournalEvent returned(String step, String agency, String answer) {
+    return new JournalEvent.StepDone(
+        REVIEW, step, Optional.of(agency), Optional.of(answer), Map.of());
+  }
+
+  /** Creates an involved agency's return. */
+  JournalEvent returns(String step, String agency, Map<String, Value> answers) {
+    return new JournalEvent.StepDone(
+        REVIEW, step, Optional.of(agency), Optional.of("return"), answers);
+  }
+
+  JournalEvent agencies(String... agencies) {
+    return new JournalEvent.AgenciesNamed(REVIEW, Set.of(agencies));
+  }
+
+  /**
+   * Holds a meeting of a body with this step on its agenda and these people present as members. The
+   * first one chairs.
+   */
+  String meeting(String body, String step, String... present) {
+    String meeting = "m" + ++items;
+    List<JournalEvent> what = new ArrayList<>();
+    what.add(new JournalEvent.MeetingCalled(meeting, new AtInstant(now), MeetingMode.IN_ROOM));
+    what.add(new JournalEvent.ItemListed(meeting, "i" + items, "case", REVIEW, step));
+    for (String person : present) {
+      String agency =
+          new Appointments(appointments)
+              .agenciesOf(new PersonId(person), LondonTime.dayOf(now)).stream()
+                  .findFirst()
+                  .orElse("");
+      what.add(
+          new JournalEvent.Arrived(
+              meeting,
+              new PersonId(person),
+              Optional.of(agency),
+              Optional.empty(),
+              AttendanceClass.MEMBER,
+              MeetingMode.IN_ROOM));
+    }
+    what.add(new JournalEvent.ChairTaken(meeting, new PersonId(present[0])));
+    Ruling ruling = Engine.validate(bodyFile(body), proposal(what));
+    if (ruling instanceof Ruling.Refused refused) {
+      throw new AssertionError("meeting refused: " + describe(refused.reasons()));
+    }
+    bodies
+        .computeIfAbsent(body, b -> new ArrayList<>())
+        .addAll(((Ruling.Admitted) ruling).entries());
+    return meeting;
+  }
+
+  private BodyFile bodyFile(String body) {
+    Assessment assessment = assessment();
+    Map<String, Integer> versions = new HashMap<>();
+    assessment.reviews().forEach(r -> versions.put(r.review(), r.version()));
+    return new BodyFile(
+        body,
+        bodies.getOrDefault(body, List.of()),
+        history(),
+        CALENDAR,
+        new Appointments(appointments),
+        Map.of("case", new BodyFile.CaseSummary(assessment.facts(), versions)));
+  }
+
+  MeetingStatus meetingStatus(String body, String meeting) {
+    return Engine.assess(bodyFile(body), meeting, now).orElseThrow();
+  }
+
+  JournalEvent decides(
+      String body,
+      String meeting,
+      String step,
+      String option,
+      Map<String, Value> answers,
+      Vote... votes) {
+    Sitting sitting = meetingStatus(body, meeting).items().get(0).sitting().voting(List.of(votes));
+    return new JournalEvent.DecisionMade(
+        REVIEW, step, option, answers, Optional.of(sitting), Optional.empty());
+  }
+
+  JournalEvent decides(String step, String option, Map<String, Value> answers) {
+    return new JournalEvent.DecisionMade(
+        REVIEW, step, option, answers, Optional.empty(), Optional.empty());
+  }
+
+  JournalEvent answers(String step, String outcome, Map<String, Value> answers) {
+    return new JournalEvent.EndorsementGiven(REVIEW, step, outcome, answers);
+  }
+
+  Assessment assessment() {
+    return Engine.assess(caseFile(), now, now);
+  }
+
+  ReviewStatus review() {
+    return assessment().review(REVIEW).orElseThrow();
+  }
+
+  StepStatus step(String id) {
+    return review().step(id).orElseThrow();
+  }
+
+  /** Returns the last day of this rule's time limit. */
+  String due(String rule) {
+    return review().due().stream()
+        .filter(d -> d.rule().id().value().equals(rule))
+        .flatMap(d -> d.day().stream())
+        .findFirst()
+        .map(LocalDate::toString)
+        .orElse("no date");
+  }
+
+  StepDeadline dueOf(String rule) {
+    return review().due().stream()
+        .filter(d -> d.rule().id().value().equals(rule))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  Facts facts() {
+    return assessment().facts();
+  }
+
+  Instant now() {
+    return now;
+  }
+
+  List<JournalEntry> journal() {
+    return journal;
+  }
+
+  static Value yes() {
+    return new Value.YesNo(true);
+  }
+
+  static Value no() {
+    return new Value.YesNo(false);
+  }
+
+  static Value choice(String option) {
+    return new Value.Choice(option);
+  }
+
+  static Value text(String text) {
+    return new Value.Text(text);
+  }
+
+  static Value day(String day) {
+    return new Value.Moment(new OnDate(LocalDate.parse(day)));
+  }
+}

@@ -1,0 +1,10 @@
+package org.candour.web.access;
+
+import org.candour.web.form.ErrorSummary;
+
+/** View model of the form that requests access to a case. */
+public record AccessRequestPage(
+    String action, String back, String reference, String reason, String key, ErrorSummary wrong) {
+  static final String REFERENCE = "reference";
+  static final String REASON = "reason";
+}

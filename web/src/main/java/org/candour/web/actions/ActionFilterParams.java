@@ -1,0 +1,35 @@
+package org.candour.web.actions;
+
+import org.candour.casework.actions.ActionSearchCriteria;
+import org.candour.casework.actions.ActionSearchCriteria.ProgressFilter;
+import org.candour.web.shared.Urls;
+
+/** Converts between query parameters and the filter of the action list. */
+final class ActionFilterParams {
+  private static final int MAX_TEXT_LENGTH = 200;
+
+  private ActionFilterParams() {}
+
+  static ActionSearchCriteria of(String agency, String type, String which, String text) {
+    String wanted = text.strip();
+    return new ActionSearchCriteria(
+        agency,
+        type,
+        ProgressFilter.of(which),
+        wanted.codePointCount(0, wanted.length()) <= MAX_TEXT_LENGTH
+            ? wanted
+            : wanted.substring(0, wanted.offsetByCodePoints(0, MAX_TEXT_LENGTH)));
+  }
+
+  /** Formats the filter as a query string. */
+  static String toQueryString(ActionSearchCriteria wanted) {
+    return "?agency="
+        + Urls.encode(wanted.agency())
+        + "&type="
+        + Urls.encode(wanted.type())
+        + "&which="
+        + wanted.which().code()
+        + "&text="
+        + Urls.encode(wanted.text());
+  }
+}

@@ -1,0 +1,121 @@
+package org.candour.web.actions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.Command.AgreeActions.Agreed;
+import org.candour.rule.Reason;
+import org.candour.time.EventTime;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/**
+ * The submitted form that adds a recommendation and several actions at once. It has a fixed number
+ * of slots, and empty slots are ignored.
+ */
+record AddActionsForm(FormData said) {
+  static final String RECOMMENDATION = "recommendation";
+  static final String RECOMMENDS = "recommends";
+
+  /** The field that holds the source review, optionally followed by a slash and the step. */
+  static final String FROM = "from";
+
+  /** A field name prefix, followed by the slot number. */
+  static final String WHAT = "what-";
+
+  static final String OWNER = "owner-";
+  static final String BY = "by-";
+
+  /** The number of action slots on the page. */
+  static final int ROOM = 6;
+
+  private boolean filled(int number) {
+    return !said.text(WHAT + number).isEmpty()
+        || !said.text(OWNER + number).isEmpty()
+        || hasDate(number);
+  }
+
+  private boolean hasDate(int number) {
+    DateInput day = DateInput.read(BY + number, said);
+    return day.when().isPresent() || day.wrong().isPresent();
+  }
+
+  private IntStream filledSlots() {
+    return IntStream.rangeClosed(1, ROOM).filter(this::filled);
+  }
+
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(said));
+    wrong.addAll(CommandOptionFields.checkLength(RECOMMENDS, said));
+    if (said.text(RECOMMENDS).isEmpty() && filledSlots().findAny().isEmpty()) {
+      wrong.add(FieldError.input(WHAT + 1, "Write a recommendation or an action"));
+    }
+    filledSlots().forEach(number -> wrong.addAll(errors(number)));
+    return wrong;
+  }
+
+  private List<FieldError> errors(int number) {
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(WHAT + number, said));
+    if (said.text(WHAT + number).isEmpty()) {
+      wrong.add(FieldError.input(WHAT + number, "Say what is to be done"));
+    }
+    if (said.text(OWNER + number).isEmpty()) {
+      wrong.add(FieldError.input(OWNER + number, "Choose who is to do it"));
+    }
+    DateInput.read(BY + number, said)
+        .wrong()
+        .ifPresent(w -> wrong.add(FieldError.input(BY + number, "The last day " + w)));
+    if (!hasDate(number)) {
+      wrong.add(FieldError.input(BY + number, "Enter the last day"));
+    }
+    return wrong;
+  }
+
+  Command.OnCase command() {
+    String from = said.text(FROM);
+    int end = from.indexOf('/');
+    return new Command.AgreeActions(
+        end < 0 ? from : from.substring(0, end),
+        end < 0 ? Optional.empty() : Optional.of(from.substring(end + 1)),
+        text(RECOMMENDATION),
+        text(RECOMMENDS),
+        filledSlots().boxed().flatMap(this::agreed).toList());
+  }
+
+  private Optional<String> text(String name) {
+    return Optional.of(said.text(name)).filter(text -> !text.isEmpty());
+  }
+
+  private Stream<Agreed> agreed(int number) {
+    ActionOwner owner = ActionOwner.parse(said.text(OWNER + number));
+    return DateInput.read(BY + number, said).when().map(EventTime::day).stream()
+        .map(day -> new Agreed(said.text(WHAT + number), owner.agency(), owner.person(), day));
+  }
+
+  /**
+   * Maps a refusal reason from the engine to a field. A reason about an action is shown on the
+   * first filled slot.
+   */
+  FieldError errors(Reason reason) {
+    String field = reason.field().orElse("");
+    int first = filledSlots().findFirst().orElse(1);
+    if (Set.of("agency", "person").contains(field)) {
+      return FieldError.of(reason, OWNER + first);
+    }
+    return FieldError.of(
+        reason,
+        switch (field) {
+          case "by" -> BY + first;
+          case "review", "step" -> FROM;
+          case RECOMMENDATION -> RECOMMENDATION;
+          case "why", "happened" -> field;
+          default -> WHAT + first;
+        });
+  }
+}

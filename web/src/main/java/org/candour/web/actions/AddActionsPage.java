@@ -1,0 +1,117 @@
+package org.candour.web.actions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.candour.casework.access.AccessView.AgencyRepresentatives;
+import org.candour.casework.actions.ActionView;
+import org.candour.casework.cases.CaseView;
+import org.candour.engine.actions.ActionPlan;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question;
+import org.candour.web.form.Question.Pick;
+
+/**
+ * View model of the page that adds recommendations and actions.
+ *
+ * @param from the possible sources: each review and its completed steps
+ * @param recommendations the existing recommendations
+ * @param actions the action slots
+ */
+public record AddActionsPage(
+    String caseTitle,
+    String action,
+    String back,
+    List<Pick> from,
+    List<Pick> recommendations,
+    String recommends,
+    List<Entry> actions,
+    CommandOptionFields terms,
+    ErrorSummary wrong) {
+
+  /** The slot for one action. */
+  public record Entry(
+      int number, boolean shown, String what, List<ActionOwner.Group> owners, Question.Parts by) {}
+
+  /** Returns the slots that are initially collapsed. */
+  public List<Entry> more() {
+    return actions.stream().filter(entry -> !entry.shown()).toList();
+  }
+
+  static AddActionsPage of(
+      CaseView view,
+      List<AgencyRepresentatives> agencies,
+      FormData formData,
+      List<FieldError> wrong) {
+    String back = CaseHeader.url(view.caller(), view.reference()) + "/actions";
+    return new AddActionsPage(
+        CaseHeader.name(view),
+        back + "/add",
+        back,
+        from(view, formData),
+        view.assessment().plan().recommendations().stream()
+            .map(recommendation -> pick(recommendation, formData))
+            .toList(),
+        formData.text(AddActionsForm.RECOMMENDS),
+        IntStream.rangeClosed(1, AddActionsForm.ROOM)
+            .mapToObj(number -> entry(number, agencies, formData))
+            .toList(),
+        CommandOptionFields.of(formData, false, "", wrong),
+        ErrorSummary.of(wrong));
+  }
+
+  private static Entry entry(int number, List<AgencyRepresentatives> agencies, FormData formData) {
+    String owner = formData.text(AddActionsForm.OWNER + number);
+    String what = formData.text(AddActionsForm.WHAT + number);
+    return new Entry(
+        number,
+        number == 1 || !(owner + what).isEmpty(),
+        what,
+        ActionOwner.groups(agencies, owner),
+        Question.Parts.of(AddActionsForm.BY + number, formData));
+  }
+
+  private static Pick pick(ActionPlan.Recommendation recommendation, FormData formData) {
+    String text = recommendation.text().words();
+    return new Pick(
+        recommendation.recommendation(),
+        ActionView.number(recommendation.recommendation())
+            + ". "
+            + (text.codePointCount(0, text.length()) > 90
+                ? text.substring(0, text.offsetByCodePoints(0, 90)) + "…"
+                : text),
+        formData.is(AddActionsForm.RECOMMENDATION, recommendation.recommendation()));
+  }
+
+  /**
+   * Lists the sources, newest review first: the review itself, then each of its completed steps.
+   */
+  private static List<Pick> from(CaseView view, FormData formData) {
+    List<Pick> all = new ArrayList<>();
+    List<ReviewStatus> reviews = new ArrayList<>(view.assessment().reviews());
+    java.util.Collections.reverse(reviews);
+    for (ReviewStatus review : reviews) {
+      all.add(from(review.review(), review.type().name(), formData));
+      review.steps().stream()
+          .filter(StepStatus::isDone)
+          .forEach(
+              step ->
+                  all.add(
+                      from(
+                          review.review() + "/" + step.step().id(),
+                          review.type().name() + ": " + step.step().name(),
+                          formData)));
+    }
+    return all;
+  }
+
+  private static Pick from(String value, String label, FormData formData) {
+    return new Pick(value, label, formData.is(AddActionsForm.FROM, value));
+  }
+}

@@ -1,0 +1,41 @@
+package org.candour.web.actions;
+
+import java.util.List;
+import org.candour.casework.cases.CaseView;
+import org.candour.engine.involved.ActionDissemination;
+import org.candour.engine.progress.StepStatus;
+import org.candour.pathway.Step;
+import org.candour.rule.Sentence;
+
+/**
+ * Lists whom the policy requires to be notified of an action plan. These are the notification
+ * duties that directly follow the steps from which the recommendations and actions came.
+ */
+final class PlanNotificationDuties {
+  private PlanNotificationDuties() {}
+
+  /**
+   * A duty to pass the plan on.
+   *
+   * @param whom the recipients
+   * @param state when it was done, or that it is outstanding
+   */
+  public record Duty(String name, String whom, String owner, String state, String rule) {}
+
+  static List<Duty> of(CaseView view) {
+    return view.assessment().reviews().stream()
+        .flatMap(review -> new ActionDissemination(review, view.assessment().plan()).all().stream())
+        .map(PlanNotificationDuties::of)
+        .toList();
+  }
+
+  private static Duty of(StepStatus step) {
+    Step.Obligation duty = (Step.Obligation) step.step();
+    return new Duty(
+        duty.name(),
+        Sentence.and(duty.told()),
+        duty.owner().name(),
+        step.met().map(when -> "Done on " + when.words()).orElse("Still to be done"),
+        duty.rule().id().value());
+  }
+}

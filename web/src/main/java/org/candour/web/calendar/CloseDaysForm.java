@@ -1,0 +1,92 @@
+package org.candour.web.calendar;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.candour.casework.closure.ClosureImpact;
+import org.candour.casework.command.Command;
+import org.candour.casework.request.Caller;
+import org.candour.rule.Reason;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question.Parts;
+import org.candour.web.shared.Link;
+
+/** The submitted day or period to close. Without a last day it covers a single day. */
+record CloseDaysForm(Caller caller, FormData said) {
+  private static final String FROM = "from";
+  private static final String UNTIL = "until";
+  private static final String NAME = "name";
+
+  private Optional<LocalDate> day(String field) {
+    return DateInput.read(field, said).when().map(when -> when.day());
+  }
+
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>();
+    DateInput from = DateInput.read(FROM, said);
+    from.wrong().ifPresent(w -> wrong.add(FieldError.input(FROM, "The day " + w)));
+    if (from.when().isEmpty() && from.wrong().isEmpty()) {
+      wrong.add(FieldError.input(FROM, "Enter the day, or the first day"));
+    }
+    DateInput.read(UNTIL, said)
+        .wrong()
+        .ifPresent(w -> wrong.add(FieldError.input(UNTIL, "The last day " + w)));
+    if (said.text(NAME).isEmpty()) {
+      wrong.add(FieldError.input(NAME, "Say why it is closed"));
+    }
+    return wrong;
+  }
+
+  /** Maps a refusal reason from the engine to the field it concerns. */
+  static FieldError errors(Reason reason) {
+    String field = reason.field().orElse("");
+    return FieldError.of(reason, List.of(FROM, UNTIL, NAME).contains(field) ? field : "");
+  }
+
+  /** Builds the command. Call only after {@link #errors} has returned no errors. */
+  Command.CloseDays command() {
+    LocalDate from = day(FROM).orElseThrow();
+    return new Command.CloseDays(from, day(UNTIL).orElse(from), said.text(NAME));
+  }
+
+  /** Builds the input page. */
+  CloseDaysPage page(List<FieldError> wrong) {
+    return page("", false, List.of(), ClosureImpactSection.none(), wrong);
+  }
+
+  /** Builds the preview of the deadlines that would move. */
+  CloseDaysPage page(ClosureImpact foretold, List<Link> meetings) {
+    return page(
+        CalendarUrls.formatDays(foretold.from(), foretold.until()),
+        foretold.second(),
+        meetings,
+        ClosureImpactSection.of(foretold, caller),
+        List.of());
+  }
+
+  private CloseDaysPage page(
+      String days,
+      boolean second,
+      List<Link> meetings,
+      ClosureImpactSection moves,
+      List<FieldError> wrong) {
+    return new CloseDaysPage(
+        CalendarUrls.close(caller),
+        CalendarUrls.all(caller),
+        Parts.of(FROM, said),
+        Parts.of(UNTIL, said),
+        said.text(NAME),
+        days,
+        second,
+        meetings,
+        moves,
+        said.carried(),
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(wrong));
+  }
+}

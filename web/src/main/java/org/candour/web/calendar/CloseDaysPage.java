@@ -1,0 +1,29 @@
+package org.candour.web.calendar;
+
+import java.util.List;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FormData.HiddenField;
+import org.candour.web.form.Question.Parts;
+import org.candour.web.shared.Link;
+
+/**
+ * View model of the form that closes a day or a period, and of its preview.
+ *
+ * @param days the days to close, formatted
+ * @param second whether a second person must approve
+ * @param meetings the meetings scheduled on these days
+ * @param moves the effect on deadlines; empty before the preview
+ */
+public record CloseDaysPage(
+    String action,
+    String back,
+    Parts from,
+    Parts until,
+    String name,
+    String days,
+    boolean second,
+    List<Link> meetings,
+    ClosureImpactSection moves,
+    List<HiddenField> carried,
+    String key,
+    ErrorSummary wrong) {}

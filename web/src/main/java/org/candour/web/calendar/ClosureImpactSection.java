@@ -1,0 +1,183 @@
+package org.candour.web.calendar;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.candour.casework.closure.ClosureImpact;
+import org.candour.casework.request.Caller;
+import org.candour.engine.closure.MovedDate;
+import org.candour.engine.closure.MovedDate.Change;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.time.LondonTime;
+import org.candour.web.shared.Urls;
+
+/**
+ * The deadlines that a closure would move, most important first. Statutory limits are grouped
+ * separately.
+ *
+ * @param says a summary of how many dates move, and in how many cases
+ * @param outOfOrder the steps that would fall due after a step that depends on them
+ * @param unsaid the number of further out-of-order steps that are not listed
+ */
+public record ClosureImpactSection(
+    String says, List<OutOfOrderLine> outOfOrder, int unsaid, List<Group> groups) {
+  /** The most dates shown in one group. */
+  private static final int MAX_ROWS = 50;
+
+  /**
+   * Dates that are affected in the same way.
+   *
+   * @param more the number of further dates that are not listed
+   */
+  public record Group(String id, String title, String says, List<Row> rows, int more) {}
+
+  /** A sentence about two steps of a case that would be out of order. */
+  public record OutOfOrderLine(String reference, String href, String says) {}
+
+  /** Returns an empty section, for use before the impact is calculated. */
+  static ClosureImpactSection none() {
+    return new ClosureImpactSection("", List.of(), 0, List.of());
+  }
+
+  /** One affected deadline. */
+  public record Row(
+      String reference,
+      String href,
+      String step,
+      String owes,
+      String from,
+      String to,
+      String rule) {
+    Row staying(boolean law) {
+      String why = law ? "Stays: the law sets it" : "Stays: national guidance sets it";
+      return new Row(reference, href, step, owes, from, why, rule);
+    }
+  }
+
+  static ClosureImpactSection of(ClosureImpact foretold, Caller caller) {
+    List<Group> groups = new ArrayList<>();
+    Predicate<ClosureImpact.Moved> law = ClosureImpactSection::isLaw;
+    addGroup(
+        groups,
+        foretold,
+        caller,
+        "freed",
+        "No longer overdue",
+        "",
+        law.negate(),
+        Change.NO_LONGER_OVERDUE);
+    addGroup(
+        groups,
+        foretold,
+        caller,
+        "late",
+        "Overdue at once",
+        "",
+        law.negate(),
+        Change.BECOMES_OVERDUE);
+    addGroup(
+        groups, foretold, caller, "moved", "Due on another day", "", law.negate(), Change.MOVES);
+    addGroup(
+        groups,
+        foretold,
+        caller,
+        "law",
+        "Limits that a law sets",
+        "Whether your closed days move these is for the partnership to confirm. Here they do.",
+        law,
+        Change.values());
+    addUnmovedGroup(groups, foretold, caller);
+    return new ClosureImpactSection(
+        says(foretold),
+        foretold.outOfOrder().stream()
+            .limit(MAX_ROWS)
+            .map(
+                misplaced ->
+                    new OutOfOrderLine(
+                        misplaced.reference(),
+                        href(misplaced.reference(), caller),
+                        misplaced.steps().says()))
+            .toList(),
+        Math.max(0, foretold.outOfOrder().size() - MAX_ROWS),
+        groups);
+  }
+
+  private static void addUnmovedGroup(List<Group> groups, ClosureImpact foretold, Caller caller) {
+    List<ClosureImpact.Moved> moveds = foretold.stay();
+    if (!moveds.isEmpty()) {
+      groups.add(
+          new Group(
+              "stays",
+              "Limits that stay",
+              "Your office does not set these, so its closed days count in them.",
+              moveds.stream()
+                  .limit(MAX_ROWS)
+                  .map(moved -> row(moved, caller).staying(isLaw(moved)))
+                  .toList(),
+              Math.max(0, moveds.size() - MAX_ROWS)));
+    }
+  }
+
+  private static boolean isLaw(ClosureImpact.Moved moved) {
+    return moved.date().due().rule().cites().isLaw();
+  }
+
+  private static void addGroup(
+      List<Group> groups,
+      ClosureImpact foretold,
+      Caller caller,
+      String id,
+      String title,
+      String says,
+      Predicate<ClosureImpact.Moved> which,
+      Change... changes) {
+    List<ClosureImpact.Moved> moveds =
+        foretold.moved().stream()
+            .filter(which)
+            .filter(moved -> List.of(changes).contains(moved.date().change()))
+            .toList();
+    if (!moveds.isEmpty()) {
+      groups.add(
+          new Group(
+              id,
+              title,
+              says,
+              moveds.stream().limit(MAX_ROWS).map(moved -> row(moved, caller)).toList(),
+              Math.max(0, moveds.size() - MAX_ROWS)));
+    }
+  }
+
+  private static String says(ClosureImpact foretold) {
+    if (foretold.moved().isEmpty()) {
+      return "No date moves in any open case.";
+    }
+    int dates = foretold.moved().size();
+    return (dates == 1 ? "1 date moves, in " : dates + " dates move, in ")
+        + foretold.affectedCases()
+        + " of "
+        + foretold.cases()
+        + (foretold.cases() == 1 ? " open case." : " open cases.");
+  }
+
+  private static Row row(ClosureImpact.Moved moved, Caller caller) {
+    MovedDate date = moved.date();
+    StepDeadline due = date.due();
+    return new Row(
+        moved.reference(),
+        href(moved.reference(), caller),
+        due.stepName(),
+        due.owesName(),
+        day(date.before(), "Not due"),
+        day(date.after(), "No longer due"),
+        due.rule().id().value());
+  }
+
+  private static String href(String reference, Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "cases", reference);
+  }
+
+  private static String day(Optional<StepDeadline> due, String otherwise) {
+    return due.flatMap(StepDeadline::day).map(LondonTime::format).orElse(otherwise);
+  }
+}

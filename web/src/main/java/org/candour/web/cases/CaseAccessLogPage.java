@@ -1,0 +1,33 @@
+package org.candour.web.cases;
+
+import java.util.List;
+import org.candour.casework.request.ListRows;
+import org.candour.time.AtInstant;
+import org.candour.web.shared.Pager;
+import org.candour.web.shared.Urls;
+
+/** View model of a case's access log. */
+public record CaseAccessLogPage(CaseHeader head, List<Row> rows, Pager pager) {
+
+  /** One access, granted or refused. */
+  public record Row(String when, String name, String capacity, String what, boolean refused) {}
+
+  static CaseAccessLogPage of(CaseHeader head, ListRows.Page<ListRows.AccessLogRow> page) {
+    return new CaseAccessLogPage(
+        head, rows(page), Pager.of(page, head.base() + Urls.of("readings") + "?page="));
+  }
+
+  private static String what(ListRows.AccessLogRow row) {
+    return row.what().words() + (row.part().isEmpty() ? "" : ": " + row.part());
+  }
+
+  /** Maps a page of access log entries to rows. */
+  public static List<Row> rows(ListRows.Page<ListRows.AccessLogRow> page) {
+    return page.rows().stream()
+        .map(
+            r ->
+                new Row(
+                    new AtInstant(r.at()).words(), r.name(), r.capacity(), what(r), r.refused()))
+        .toList();
+  }
+}

@@ -1,0 +1,228 @@
+package org.candour.web.cases;
+
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.request.Caller;
+import org.candour.criteria.CaseSubject;
+import org.candour.engine.progress.OpenedByMistake;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.pathway.ReviewType;
+import org.candour.time.LondonTime;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.MenuSection;
+import org.candour.web.shared.Page;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The header shown on every page of a case.
+ *
+ * @param who the subject of the case; empty until a name is known. Never put in the page title,
+ *     which browsers store
+ * @param mistake the notice that the case was opened by mistake; its strings are empty otherwise
+ * @param erased the date on which the case was erased at the end of its retention period; empty if
+ *     it was not
+ * @param setAside the URL where the business unit closes it as opened by mistake; empty if
+ *     unavailable
+ */
+public record CaseHeader(
+    String reference,
+    String title,
+    String who,
+    String caption,
+    List<String> types,
+    String base,
+    List<Link> tabs,
+    Mistake mistake,
+    String erased,
+    String setAside) {
+
+  /**
+   * The notice that a case was opened by mistake.
+   *
+   * @param says the notice text; empty if the case was not opened by mistake
+   * @param why the reason given
+   * @param instead the reference of the case that it duplicates; empty if there is none
+   * @param href the URL of that case; empty if the user has no access to it
+   * @param takeBack the URL where the business unit withdraws the notice; empty for other users
+   */
+  public record Mistake(String says, String why, String instead, String href, String takeBack) {
+    static Mistake of(CaseView view, String base) {
+      return view.assessment()
+          .mistake()
+          .map(
+              openedByMistake ->
+                  new Mistake(
+                      says(openedByMistake),
+                      why(view, openedByMistake),
+                      openedByMistake.instead().orElse(""),
+                      "",
+                      takeBack(view, base, openedByMistake)))
+          .orElseGet(() -> new Mistake("", "", "", "", ""));
+    }
+
+    private static String takeBack(CaseView view, String base, OpenedByMistake openedByMistake) {
+      return view.caller().runs() && view.erased().isEmpty()
+          ? base
+              + Urls.of("history", Long.toString(openedByMistake.place()), "correct")
+              + "?field="
+              + Corrected.WITHDRAWN
+          : "";
+    }
+
+    private static String says(OpenedByMistake openedByMistake) {
+      return "This case was opened by mistake. It was closed on "
+          + openedByMistake.when().words()
+          + ", stays in the record and is owed nothing.";
+    }
+
+    private static String why(CaseView view, OpenedByMistake openedByMistake) {
+      return view.history().stream()
+          .filter(entry -> entry.place() == openedByMistake.place())
+          .flatMap(entry -> Stream.ofNullable(entry.what().answers().get("reason")))
+          .map(reason -> reason.open().words())
+          .findFirst()
+          .orElse("");
+    }
+  }
+
+  /**
+   * Builds the header with one tab active: empty, {@code /steps}, {@code /timeline}, {@code
+   * /history}, {@code /actions}, {@code /files}, {@code /scrutiny} or {@code /readings}.
+   */
+  public static CaseHeader of(CaseView view, String activeTab) {
+    Caller caller = view.caller();
+    String base = url(caller, view.reference());
+    return new CaseHeader(
+        view.reference(),
+        view.title(),
+        CaseSubject.of(view.assessment().facts()).words(),
+        caption(view, activeTab),
+        view.assessment().reviews().stream()
+            .map(ReviewStatus::type)
+            .map(t -> t.name())
+            .distinct()
+            .toList(),
+        base,
+        view.isLimited() ? limitedTabs(base, activeTab) : tabs(caller, base, activeTab),
+        Mistake.of(view, base),
+        view.erased().map(LondonTime::format).orElse(""),
+        caller.runs() && view.assessment().mistake().isEmpty() ? base + "/set-aside" : "");
+  }
+
+  /** Returns a copy that links to the duplicated case, if the user has access to it. */
+  CaseHeader withDuplicateLink(Predicate<String> opens) {
+    boolean leads = !mistake.instead().isEmpty() && opens.test(mistake.instead());
+    String cases = base.substring(0, base.lastIndexOf('/'));
+    return leads
+        ? new CaseHeader(
+            reference,
+            title,
+            who,
+            caption,
+            types,
+            base,
+            tabs,
+            new Mistake(
+                mistake.says(),
+                mistake.why(),
+                mistake.instead(),
+                cases + Urls.of(mistake.instead()),
+                mistake.takeBack()),
+            erased,
+            setAside)
+        : this;
+  }
+
+  private static List<Link> limitedTabs(String base, String open) {
+    return List.of(
+        tab("Case", base, "", open),
+        tab("History", base, "/history", open),
+        tab("Actions", base, "/actions", open),
+        tab("Files", base, "/files", open));
+  }
+
+  /** Returns the tabs. The access log tab is shown only to users who may see the log. */
+  private static List<Link> tabs(Caller caller, String base, String open) {
+    List<Link> tabs =
+        List.of(
+            tab("Case", base, "", open),
+            tab("All steps", base, "/steps", open),
+            tab("Timeline", base, "/timeline", open),
+            tab("History", base, "/history", open),
+            tab("Actions", base, "/actions", open),
+            tab("Files", base, "/files", open),
+            tab("Scrutiny", base, "/scrutiny", open),
+            tab("Who has opened it", base, "/readings", open));
+    return caller.maySeeAccessLog() ? tabs : tabs.subList(0, tabs.size() - 1);
+  }
+
+  /**
+   * Returns the case's name on a tab. On the overview, returns its reference unless the title
+   * contains it.
+   */
+  private static String caption(CaseView view, String open) {
+    boolean holds = view.title().contains(view.reference());
+    return open.isEmpty() ? holds ? "" : "Case " + view.reference() : name(view);
+  }
+
+  private static Link tab(String text, String base, String path, String open) {
+    return new Link(text, base + path, path.equals(open));
+  }
+
+  /** Returns the case's display name, with its reference and the subject's initials. */
+  public static String name(CaseView view) {
+    String initials = CaseSubject.of(view.assessment().facts()).initials();
+    return (view.title().contains(view.reference())
+            ? view.title()
+            : view.title() + ", " + view.reference())
+        + (initials.isEmpty() ? "" : " (" + initials + ")");
+  }
+
+  /** Redirects a user who must make declarations before seeing the case. */
+  static Response redirectToDeclarations(Caller caller, CaseView view, @Nullable String done) {
+    String before = done == null ? "" : "?done=" + Urls.encode(done);
+    return PageResponses.redirectTo(url(caller, view.reference()) + "/declare" + before);
+  }
+
+  /** Returns the URL of a case. */
+  public static String url(Caller caller, String reference) {
+    return Urls.of("p", caller.who().partnership().value(), "cases", reference);
+  }
+
+  /**
+   * Returns the URL, below the case's, of a review's steps, or of the case's own duties if no
+   * review is named.
+   */
+  public static String stepsUrl(String base, String review) {
+    return base
+        + (review.equals(ReviewType.OF_CASE)
+            ? Urls.of("duties")
+            : Urls.of("reviews", review, "steps"));
+  }
+
+  /** Returns the layout of a case page, with the case list as its parent. */
+  public static Page page(Caller caller, String title) {
+    return Page.of(caller, MenuSection.CASES, title).withBreadcrumbs(list(caller));
+  }
+
+  /** Returns the layout of a subpage of a case. */
+  public static Page subpage(CaseView view, String title) {
+    return subpage(view.caller(), view.reference(), view.title(), title);
+  }
+
+  /** Returns the layout of a subpage when only the case's reference and title are available. */
+  public static Page subpage(Caller caller, String reference, String caseTitle, String title) {
+    return Page.of(caller, MenuSection.CASES, title)
+        .withBreadcrumbs(list(caller), Link.to(caseTitle, url(caller, reference)));
+  }
+
+  private static Link list(Caller caller) {
+    return Link.to("Cases", Urls.of("p", caller.who().partnership().value(), "cases"));
+  }
+}

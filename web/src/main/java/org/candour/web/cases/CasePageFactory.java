@@ -1,0 +1,135 @@
+package org.candour.web.cases;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.request.Caller;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.tenancy.PersonId;
+import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
+import org.candour.wording.CaseEntryFormatter;
+
+/** Builds the view models of a case's steps and history. */
+record CasePageFactory(CaseView view) {
+  /** Builds the page of all steps. */
+  StepsPage steps() {
+    return steps("/steps");
+  }
+
+  /** Builds the page of all steps with the given tab active. */
+  StepsPage steps(String activeTab) {
+    CaseHeader head = CaseHeader.of(view, activeTab);
+    return new StepsPage(
+        head,
+        view.assessment().findings().stream()
+            .map(Assessment.Attention::reason)
+            .map(ReasonView::of)
+            .toList(),
+        recordsToConfirm(),
+        view.assessment().reviews().stream()
+            .map(r -> ReviewPanel.of(r, view, head.base(), now()))
+            .toList(),
+        view.assessment().itself().stream()
+            .map(r -> ReviewPanel.of(r, view, head.base(), now()))
+            .filter(ReviewPanel::hasApplicableSteps)
+            .toList(),
+        withheldReasons());
+  }
+
+  /** Returns the meeting records with open findings that the user can confirm or dispute. */
+  private List<StepsPage.Recorded> recordsToConfirm() {
+    Set<Long> places =
+        view.assessment().findings().stream()
+            .map(Assessment.Attention::place)
+            .collect(Collectors.toSet());
+    return view.history().stream()
+        .filter(entry -> places.contains(entry.place()) && !confirmationUrl(entry).isEmpty())
+        .map(
+            entry -> new StepsPage.Recorded(view.words().of(entry).title(), confirmationUrl(entry)))
+        .toList();
+  }
+
+  private Caller caller() {
+    return view.caller();
+  }
+
+  List<ReasonView> withheldReasons() {
+    return Stream.concat(
+            view.unseen().stream().map(u -> ReasonView.of(u.why())),
+            view.withheld().stream().map(ReasonView::of))
+        .toList();
+  }
+
+  /** Returns the history, newest first. */
+  List<HistoryItem> events() {
+    CaseEntryFormatter words = view.words();
+    return view.history().stream()
+        .sorted(Comparator.comparing(JournalEntry::place).reversed())
+        .map(e -> new HistoryItem(words.of(e), links(e)))
+        .toList();
+  }
+
+  private HistoryItem.Links links(JournalEntry entry) {
+    return new HistoryItem.Links(
+        correctionUrl(entry),
+        EntryErasurePolicy.href(caller(), view, entry),
+        proofUrl(entry),
+        confirmationUrl(entry));
+  }
+
+  /** Returns the sequence numbers of the entries that await confirmation. */
+  private Set<Long> awaitingConfirmation() {
+    return KnownEntry.upTo(Instant.MAX, view.history()).stream()
+        .filter(KnownEntry::awaitsConfirmation)
+        .map(KnownEntry::place)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns the URL for confirming a meeting record, if the user attended or may confirm it;
+   * otherwise empty.
+   */
+  private String confirmationUrl(JournalEntry entry) {
+    PersonId person = caller().who().person();
+    boolean asked =
+        entry
+            .what()
+            .basedOnSitting()
+            .filter(
+                sitting ->
+                    (caller().runs() && awaitingConfirmation().contains(entry.place()))
+                        || sitting.present().stream().anyMatch(a -> a.person().equals(person)))
+            .isPresent();
+    return asked
+        ? CaseHeader.url(caller(), view.reference())
+            + Urls.of("history", Long.toString(entry.place()), "meeting")
+        : "";
+  }
+
+  private String proofUrl(JournalEntry entry) {
+    boolean decides =
+        entry.what() instanceof JournalEvent.DecisionMade
+            || entry.what() instanceof JournalEvent.DisagreementSettled;
+    return decides
+        ? CaseHeader.url(caller(), view.reference())
+            + Urls.of("history", Long.toString(entry.place()), "proof")
+        : "";
+  }
+
+  private String correctionUrl(JournalEntry entry) {
+    CorrectableEntry amended = new CorrectableEntry(view, entry);
+    return amended.mayBeCorrectedBy(caller()) ? amended.href(caller()) : "";
+  }
+
+  private Instant now() {
+    return view.assessment().about();
+  }
+}

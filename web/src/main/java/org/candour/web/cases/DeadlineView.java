@@ -1,0 +1,100 @@
+package org.candour.web.cases;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.rule.Sentence;
+import org.candour.time.DeadlineCalculation;
+import org.candour.time.LondonTime;
+import org.candour.web.shared.Badge;
+import org.candour.web.shared.ReasonView;
+
+/**
+ * A deadline and how it was calculated.
+ *
+ * @param owes who is responsible, with a note if the role is vacant
+ * @param nobody that note alone; empty if the role is filled
+ * @param day the formatted date; empty until there is one
+ * @param says the starting point and the calculation
+ * @param notes caveats about the date
+ */
+public record DeadlineView(
+    String name,
+    String owes,
+    String nobody,
+    String day,
+    Badge badge,
+    String says,
+    List<String> notes,
+    ReasonView rule) {
+
+  static DeadlineView of(StepDeadline due, Instant now) {
+    return new DeadlineView(
+        due.stepName(),
+        owes(due, due.owesName()),
+        due.nobody().orElse(""),
+        day(due),
+        Badge.of(due, now),
+        due.says(),
+        notes(due),
+        ReasonView.of(due.rule()));
+  }
+
+  /** Returns the responsible party, with a note if the role is vacant. */
+  static String owes(StepDeadline due, String name) {
+    return name
+        + due.nobody()
+            .map(
+                says ->
+                    " (" + says.substring(0, 1).toLowerCase(Locale.UK) + says.substring(1) + ")")
+            .orElse("");
+  }
+
+  /** Merges deadlines that differ only in who is responsible into one line that names them all. */
+  static List<DeadlineView> merge(List<DeadlineView> all) {
+    Map<DeadlineView, List<String>> alike = new LinkedHashMap<>();
+    all.forEach(
+        deadlineView ->
+            alike
+                .computeIfAbsent(deadlineView.owedBy(""), same -> new ArrayList<>())
+                .add(deadlineView.owes()));
+    return alike.entrySet().stream()
+        .map(group -> group.getKey().owedBy(Sentence.and(group.getValue())))
+        .toList();
+  }
+
+  private DeadlineView owedBy(String others) {
+    return new DeadlineView(name, others, nobody, day, badge, says, notes, rule);
+  }
+
+  /**
+   * Formats the last day, or the time for a limit counted in hours. Empty until there is a date.
+   */
+  static String day(StepDeadline due) {
+    return due.reckoning()
+        .filter(r -> r.limit().endsAtExactTime() && due.extendedFrom().isEmpty())
+        .map(DeadlineCalculation::date)
+        .or(() -> due.day().map(LondonTime::format))
+        .map(day -> day + due.closed().map(why -> " (" + why + ")").orElse(""))
+        .orElse("");
+  }
+
+  private static List<String> notes(StepDeadline due) {
+    List<String> notes = new ArrayList<>();
+    due.opens().ifPresent(o -> notes.add("Not before " + o.date() + "."));
+    due.extendedFrom()
+        .ifPresent(d -> notes.add("It was " + LondonTime.format(d) + " before it was changed."));
+    if (due.target()) {
+      notes.add("A target: passing it is shown, and is not called overdue.");
+    }
+    due.reckoning()
+        .filter(DeadlineCalculation::assumed)
+        .ifPresent(
+            r -> notes.add("The hour is not known, so it is counted from the start of the day."));
+    return notes;
+  }
+}

@@ -1,0 +1,33 @@
+package org.candour.web.cases;
+
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.request.Caller;
+import org.candour.criteria.Value;
+import org.candour.journal.JournalEntry;
+import org.candour.web.shared.Urls;
+import org.jspecify.annotations.Nullable;
+
+/** Determines which values of a journal entry can be erased, and by whom. */
+public final class EntryErasurePolicy {
+  private EntryErasurePolicy() {}
+
+  /** Whether the caller is in the business unit and the entry still holds personal data. */
+  public static boolean canErase(Caller caller, JournalEntry entry) {
+    return caller.runs()
+        && entry.what().answers().values().stream().anyMatch(EntryErasurePolicy::isErasable);
+  }
+
+  /** Whether the value is personal data that has not been erased. */
+  public static boolean isErasable(@Nullable Value value) {
+    return value instanceof Value.Personal personal
+        && !(personal.content() instanceof Value.Erased);
+  }
+
+  /** Returns the URL of the erasure form, or empty if the caller cannot erase anything. */
+  static String href(Caller caller, CaseView view, JournalEntry entry) {
+    return canErase(caller, entry)
+        ? CaseHeader.url(caller, view.reference())
+            + Urls.of("history", Long.toString(entry.place()), "erase")
+        : "";
+  }
+}

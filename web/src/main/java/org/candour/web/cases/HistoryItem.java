@@ -1,0 +1,65 @@
+package org.candour.web.cases;
+
+import java.util.List;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.EntryFlag;
+import org.candour.wording.FormattedAnswer;
+import org.candour.wording.FormattedEntry;
+
+/**
+ * View model of one journal entry.
+ *
+ * @param links the actions available on the entry
+ */
+public record HistoryItem(FormattedEntry words, Links links) {
+  /**
+   * The URLs of the actions on an entry. Each is empty if unavailable.
+   *
+   * @param correct corrects the entry
+   * @param erase erases its personal data
+   * @param proof downloads the proof of a decision
+   * @param said lets an attendee confirm or dispute the meeting record
+   */
+  public record Links(String correct, String erase, String proof, String said) {
+    /** Creates the links of an entry that is not based on a meeting. */
+    public Links(String correct, String erase, String proof) {
+      this(correct, erase, proof, "");
+    }
+  }
+
+  /** A flag that the entry received when it was validated. */
+  public record Note(String label, String colour, String says) {
+    static Note of(EntryFlag mark) {
+      String colour =
+          switch (mark.kind()) {
+            case LATE -> "yellow";
+            case BREACH -> "red";
+            case OVERRIDDEN -> "purple";
+            case NOTE -> "grey";
+          };
+      return new Note(FormattedEntry.flagLabel(mark.kind()), colour, mark.says());
+    }
+  }
+
+  /** Whether the entry includes a chronology, which has its own page. */
+  public boolean chronology() {
+    return words.answers().stream().anyMatch(FormattedAnswer::chronology);
+  }
+
+  public long place() {
+    return words.entry().place();
+  }
+
+  /** Returns the entry's URL fragment on the history page. */
+  public String anchor() {
+    return "#entry-" + place();
+  }
+
+  public boolean report() {
+    return words.entry().stamp().basis() == EntryBasis.REPORT;
+  }
+
+  public List<Note> notes() {
+    return words.entry().verdict().marks().stream().map(Note::of).toList();
+  }
+}

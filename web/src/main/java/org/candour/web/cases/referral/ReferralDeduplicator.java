@@ -1,0 +1,76 @@
+package org.candour.web.cases.referral;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.command.CommandOptions;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.proof.ByteString;
+import org.candour.time.LondonTime;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FormData;
+import org.candour.web.shared.FlashMessage;
+
+/**
+ * Deduplicates referrals. An identical referral sent from the same browser on the same day (after
+ * Back, a reload or from another window) leads to the existing case.
+ */
+final class ReferralDeduplicator {
+  /** The form fields that describe the page state and not the case. */
+  private static final Set<String> PAGE_STATE_FIELDS = Set.of("shown", "sure", "seen");
+
+  /**
+   * The CSRF token field. Its value identifies the browser, because it is the same on all of that
+   * browser's pages.
+   */
+  private static final String CSRF_FIELD = "csrf";
+
+  /** The deduplication day ends at 04:00, when a repeat is unlikely to straddle the boundary. */
+  private static final Duration DAY_OFFSET = Duration.ofHours(4);
+
+  /** A repeat within this time counts as a double click and gets the same response as the first. */
+  private static final Duration DOUBLE_CLICK_WINDOW = Duration.ofMinutes(1);
+
+  private static final int HASH_LENGTH = 40;
+
+  private ReferralDeduplicator() {}
+
+  /**
+   * Returns the command options, with an idempotency key derived from the answers instead of from
+   * the page.
+   */
+  static CommandOptions terms(FormData formData, String scope, Instant now) {
+    CommandOptions terms = CommandOptionFields.options(formData);
+    String answers =
+        formData.carried().stream()
+            .filter(each -> !PAGE_STATE_FIELDS.contains(each.name()))
+            .map(each -> each.name() + "=" + each.value())
+            .sorted()
+            .collect(Collectors.joining("\n", formData.text(CSRF_FIELD) + "\n" + scope + "\n", ""));
+    String key =
+        LondonTime.dayOf(now.minus(DAY_OFFSET))
+            + "-"
+            + ByteString.utf8(answers).sha256().hex().substring(0, HASH_LENGTH);
+    return new CommandOptions(
+        terms.basis(), terms.happened(), terms.why(), terms.seen(), Optional.of(key));
+  }
+
+  /** Chooses the flash message: the referral was received now, or had already been sent. */
+  static FlashMessage flashMessage(CaseView view, String type, Instant now, FlashMessage first) {
+    return view.history().stream()
+        .filter(
+            entry ->
+                entry.what() instanceof ReviewOpened reviewOpened
+                    && reviewOpened.type().equals(type))
+        .filter(entry -> entry.stamp().by().person().equals(view.caller().who().person()))
+        .map(JournalEntry::stamp)
+        .reduce((earlier, later) -> later)
+        .filter(stamp -> stamp.recorded().isBefore(now.minus(DOUBLE_CLICK_WINDOW)))
+        .map(stamp -> FlashMessage.SENT_BEFORE)
+        .orElse(first);
+  }
+}

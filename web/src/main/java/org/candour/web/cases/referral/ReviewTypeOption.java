@@ -1,0 +1,44 @@
+package org.candour.web.cases.referral;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.casework.request.Caller;
+import org.candour.pathway.Owner;
+import org.candour.pathway.ReviewType;
+import org.candour.time.LondonTime;
+import org.candour.web.shared.Urls;
+
+/** A review type that can be referred for, and who may refer. */
+public record ReviewTypeOption(
+    String name, String href, String says, String by, String rule, String cites, boolean had) {
+  static List<ReviewTypeOption> of(Caller caller, String address) {
+    return of(caller, address, Set.of());
+  }
+
+  /** Lists the review types, marking those that the case already has. */
+  static List<ReviewTypeOption> of(Caller caller, String address, Set<String> had) {
+    return caller.framework().reviews().values().stream()
+        .map(t -> of(t, address, had.contains(t.id())))
+        .toList();
+  }
+
+  private static String cutOffNote(ReviewType type) {
+    return type.until()
+        .map(day -> " It takes no referral received after " + LondonTime.format(day) + ".")
+        .orElse("");
+  }
+
+  private static ReviewTypeOption of(ReviewType type, String address, boolean had) {
+    String by =
+        type.referral().by().stream().map(Owner::name).distinct().collect(Collectors.joining(", "));
+    return new ReviewTypeOption(
+        type.name(),
+        address + Urls.of(type.id()),
+        type.rule().says() + cutOffNote(type),
+        by.isEmpty() ? "anybody who works for an agency of the partnership" : by,
+        type.rule().id().value(),
+        type.rule().cites().words(),
+        had);
+  }
+}

@@ -1,0 +1,77 @@
+package org.candour.web.cases.steps;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.command.Command;
+import org.candour.criteria.Value;
+import org.candour.engine.progress.Offer.Act;
+import org.candour.engine.progress.StepStatus;
+import org.candour.journal.JournalEvent.Agreed;
+import org.candour.pathway.Owner;
+import org.candour.pathway.TimeLimit;
+
+/** Handles an action that belongs to a body, to which its members agree individually. */
+record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus standing) {
+
+  boolean applies() {
+    return !bodies().isEmpty();
+  }
+
+  private List<Owner> bodies() {
+    List<Owner> owners =
+        switch (act) {
+          case ENDORSE -> List.of(standing.step().owner());
+          case EXTEND ->
+              standing.step().limits().stream()
+                  .flatMap(limit -> limit.extension().stream())
+                  .flatMap(TimeLimit.Extension::chain)
+                  .flatMap(extension -> extension.by().stream())
+                  .toList();
+          case SETTLE_DISAGREEMENT -> standing.takenBy(view.assessment().facts()).stream().toList();
+          default -> List.of();
+        };
+    return owners.stream().allMatch(Owner.OfBody.class::isInstance) ? owners : List.of();
+  }
+
+  Command.Agree agree(
+      String to, Optional<LocalDate> until, Optional<String> reason, Map<String, Value> answers) {
+    Agreed.Act otherAct =
+        switch (act) {
+          case ENDORSE -> Agreed.Act.ENDORSE;
+          case EXTEND -> Agreed.Act.EXTEND;
+          default -> Agreed.Act.SETTLE;
+        };
+    return new Command.Agree(place.review(), place.step(), otherAct, to, until, reason, answers);
+  }
+
+  /** Explains how the body agrees, and lists which members have agreed to what so far. */
+  List<String> explanation() {
+    if (!applies()) {
+      return List.of();
+    }
+    List<String> says = new ArrayList<>();
+    says.add(
+        "This is for "
+            + bodies().get(0).said()
+            + " to say. Each member agrees here for their own part, and it counts once as many have"
+            + " as its rule asks. What it has agreed to already is reported by the business unit.");
+    view.history().stream()
+        .filter(
+            entry ->
+                entry.what() instanceof Agreed agreed
+                    && agreed.review().equals(place.review())
+                    && agreed.step().equals(place.step()))
+        .forEach(
+            entry ->
+                says.add(
+                    view.names().getOrDefault(entry.stamp().by().person().value(), "A member")
+                        + ". "
+                        + view.words().of(entry).title()
+                        + "."));
+    return says;
+  }
+}

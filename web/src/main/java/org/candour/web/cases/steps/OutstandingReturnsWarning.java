@@ -1,0 +1,41 @@
+package org.candour.web.cases.steps;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.casework.cases.CaseView;
+import org.candour.engine.progress.Offer.Act;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepDeadline;
+import org.candour.engine.progress.StepStatus;
+import org.candour.pathway.Owner;
+
+/** Lists the agencies with outstanding returns, as a warning before a decision. */
+public final class OutstandingReturnsWarning {
+  private static final Set<Act> DECISION_ACTS = Set.of(Act.DECIDE, Act.SETTLE_DISAGREEMENT);
+
+  private OutstandingReturnsWarning() {}
+
+  static List<String> of(CaseView view, String review, Act act) {
+    return DECISION_ACTS.contains(act) ? of(view, review) : List.of();
+  }
+
+  /** Returns each such agency with what it was asked for. */
+  public static List<String> of(CaseView view, String review) {
+    return view.assessment().review(review).stream()
+        .map(ReviewStatus::steps)
+        .flatMap(List::stream)
+        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+        .filter(step -> step.state() == StepStatus.State.OPEN)
+        .flatMap(OutstandingReturnsWarning::open)
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<String> open(StepStatus step) {
+    return step.due().stream()
+        .filter(due -> due.isOpen() && due.owes().startsWith("agency:"))
+        .map(StepDeadline::owesName)
+        .map(agency -> agency + ": “" + step.step().name() + "”");
+  }
+}

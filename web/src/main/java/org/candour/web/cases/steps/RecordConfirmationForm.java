@@ -1,0 +1,52 @@
+package org.candour.web.cases.steps;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.casework.command.Command;
+import org.candour.journal.JournalEvent.RecordAnswered.Answer;
+import org.candour.rule.Reason;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/** A user's confirmation or dispute of an entry that is based on a meeting. */
+record RecordConfirmationForm(long place, FormData said) {
+  static final String ANSWER = "answer";
+  static final String TEXT = "text";
+
+  /** The available answers. A user who confirms the record chooses that it is right. */
+  static final List<Answer> ANSWERS =
+      List.of(Answer.RIGHT, Answer.NOT_THERE, Answer.VOTED_OTHERWISE);
+
+  static String code(Answer answer) {
+    return answer.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private Stream<Answer> chosen() {
+    return ANSWERS.stream().filter(answer -> said.is(ANSWER, code(answer)));
+  }
+
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>();
+    if (chosen().findAny().isEmpty()) {
+      wrong.add(FieldError.input(ANSWER, "Choose whether it is right"));
+    }
+    wrong.addAll(CommandOptionFields.checkLength(TEXT, said));
+    return wrong;
+  }
+
+  FieldError errors(Reason reason) {
+    return FieldError.of(reason, ANSWER);
+  }
+
+  /** Builds the command. Call only if the form is valid. */
+  Command.OnCase command() {
+    return new Command.AnswerRecord(
+        place,
+        chosen().findFirst().orElseThrow(),
+        Optional.of(said.text(TEXT)).filter(text -> !text.isEmpty()));
+  }
+}

@@ -1,0 +1,148 @@
+package org.candour.web.cases.steps;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.body.Attendee;
+import org.candour.casework.cases.CaseView;
+import org.candour.engine.ruling.KnownEntry;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.Sitting;
+import org.candour.quorum.vote.Ballot;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question.Pick;
+import org.candour.web.shared.Urls;
+import org.candour.wording.FormattedEntry;
+
+/**
+ * View model of a meeting record, for its attendees to check.
+ *
+ * @param what the decision
+ * @param by who recorded it
+ * @param waits whether it takes effect only once confirmed
+ * @param people the recorded attendees and their votes
+ */
+public record RecordConfirmationPage(
+    String caseTitle,
+    String action,
+    String back,
+    String what,
+    List<String> says,
+    String when,
+    String by,
+    boolean waits,
+    List<String> doubts,
+    boolean asked,
+    List<Present> people,
+    List<Pick> answers,
+    String answerError,
+    String text,
+    String textError,
+    String key,
+    ErrorSummary wrong) {
+  /** A recorded attendee. */
+  public record Present(String name, String as, String vote) {}
+
+  static Optional<RecordConfirmationPage> of(
+      CaseView view, long place, FormData formData, List<FieldError> wrong) {
+    return view.history().stream()
+        .filter(entry -> entry.place() == place)
+        .findFirst()
+        .flatMap(
+            entry ->
+                entry
+                    .what()
+                    .basedOnSitting()
+                    .map(sitting -> of(view, entry, sitting, formData, wrong)));
+  }
+
+  private static RecordConfirmationPage of(
+      CaseView view,
+      JournalEntry entry,
+      Sitting sitting,
+      FormData formData,
+      List<FieldError> wrong) {
+    FormattedEntry words = view.words().of(entry);
+    String base = CaseHeader.url(view.caller(), view.reference());
+    return new RecordConfirmationPage(
+        CaseHeader.name(view),
+        base + Urls.of("history", Long.toString(entry.place()), "meeting"),
+        base,
+        words.title(),
+        words.says(),
+        entry.stamp().happened().words(),
+        name(view, entry.stamp().by().person())
+            + " on "
+            + LondonTime.format(entry.stamp().recorded()),
+        KnownEntry.upTo(java.time.Instant.MAX, view.history()).stream()
+            .anyMatch(known -> known.place() == entry.place() && known.awaitsConfirmation()),
+        view.assessment().findings().stream()
+            .filter(finding -> finding.place() == entry.place())
+            .map(finding -> finding.reason().says())
+            .toList(),
+        mayRespond(view, sitting),
+        sitting.present().stream()
+            .map(attendee -> present(view, sitting, attendee))
+            .distinct()
+            .toList(),
+        RecordConfirmationForm.ANSWERS.stream()
+            .map(
+                answer ->
+                    new Pick(
+                        RecordConfirmationForm.code(answer),
+                        label(answer),
+                        formData.is(
+                            RecordConfirmationForm.ANSWER, RecordConfirmationForm.code(answer))))
+            .toList(),
+        FieldError.messageFor(RecordConfirmationForm.ANSWER, wrong),
+        formData.text(RecordConfirmationForm.TEXT),
+        FieldError.messageFor(RecordConfirmationForm.TEXT, wrong),
+        CommandOptionFields.of(formData, false, "", wrong).key(),
+        ErrorSummary.of(wrong));
+  }
+
+  /** Whether the user may respond: an attendee, or the business unit, which confirms the record. */
+  private static boolean mayRespond(CaseView view, Sitting sitting) {
+    PersonId person = view.caller().who().person();
+    return view.caller().runs()
+        || sitting.present().stream().anyMatch(attendee -> attendee.person().equals(person));
+  }
+
+  private static String label(org.candour.journal.JournalEvent.RecordAnswered.Answer answer) {
+    return switch (answer) {
+      case RIGHT, CONFIRMED -> "It is right";
+      case NOT_THERE -> "I was not there";
+      case VOTED_OTHERWISE -> "I voted otherwise, or did not agree";
+    };
+  }
+
+  private static String name(CaseView view, PersonId person) {
+    return view.names().getOrDefault(person.value(), "Somebody who is no longer known here");
+  }
+
+  private static Present present(CaseView view, Sitting sitting, Attendee attendee) {
+    String vote =
+        sitting.votes().stream()
+            .filter(v -> v.person().equals(attendee.person()))
+            .map(v -> vote(v.ballot()))
+            .distinct()
+            .reduce((a, b) -> a + ", " + b)
+            .orElse("");
+    boolean chair = sitting.chair().equals(Optional.of(attendee.person()));
+    return new Present(
+        name(view, attendee.person()), attendee.shownAs() + (chair ? ", in the chair" : ""), vote);
+  }
+
+  private static String vote(Ballot ballot) {
+    return switch (ballot) {
+      case AYE -> "for";
+      case NO -> "against";
+      case ABSTAIN -> "abstained";
+    };
+  }
+}

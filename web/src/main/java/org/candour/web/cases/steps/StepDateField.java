@@ -1,0 +1,117 @@
+package org.candour.web.cases.steps;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.engine.cases.FollowingSteps;
+import org.candour.engine.progress.Offer.Act;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
+import org.candour.time.DeadlineCalculation;
+import org.candour.time.EventTime;
+import org.candour.time.LondonTime;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question;
+
+/**
+ * The date field of an action on a step: a new deadline, or the date planned for the step.
+ *
+ * @param review the review that the step belongs to
+ */
+record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData said) {
+  /** The hidden field that holds the date about which the user was already warned. */
+  private static final String CONFIRMED_DATE = "meant";
+
+  /** Returns the field name, or empty if the action needs no date. */
+  String field() {
+    return switch (act) {
+      case EXTEND -> "until";
+      case PLAN_DAY -> "on";
+      default -> "";
+    };
+  }
+
+  boolean isRequired() {
+    return !field().isEmpty();
+  }
+
+  /** Builds the view model. */
+  StepPage.Day toView(List<FieldError> wrong) {
+    FormData formData = isRequired() ? said : FormData.empty();
+    return new StepPage.Day(
+        field(),
+        act == Act.EXTEND ? "New date" : "Day",
+        act == Act.EXTEND
+            ? "The last day on which it is in time. For example, 14 1 2026"
+            : "The day it is planned for"
+                + step.planned().map(when -> ", now " + LondonTime.format(when.day())).orElse("")
+                + ". For example, 14 1 2026",
+        Question.Parts.of(field(), formData),
+        isRequired() ? FieldError.messageFor(field(), wrong) : "",
+        isRequired() ? date().map(LocalDate::toString).orElse("") : "");
+  }
+
+  private Optional<LocalDate> date() {
+    return DateInput.read(field(), said).when().map(EventTime::day);
+  }
+
+  /** Returns the warnings about the date. Submitting the same date again confirms it. */
+  private List<String> warnings(LocalDate day) {
+    Stream<String> closed =
+        Stream.concat(step.due().stream(), review.due().stream())
+            .flatMap(due -> due.reckoning().stream())
+            .map(DeadlineCalculation::calendar)
+            .limit(1)
+            .flatMap(
+                calendar ->
+                    calendar.closed(day).stream()
+                        .map(
+                            why ->
+                                LondonTime.format(day)
+                                    + " is not a working day ("
+                                    + why
+                                    + "). The next one is "
+                                    + LondonTime.format(calendar.onOrAfter(day))
+                                    + "."));
+    Stream<String> following =
+        act == Act.PLAN_DAY
+            ? new FollowingSteps(review, step.step().id())
+                .deadlinesLeftNoTime(day).stream()
+                    .map(
+                        due ->
+                            "It leaves no day for “" + due.stepName() + "”, which has to follow.")
+                    .distinct()
+            : Stream.empty();
+    return Stream.concat(closed, following).toList();
+  }
+
+  /** Validates the submitted date. */
+  List<FieldError> validate() {
+    String called = act == Act.EXTEND ? "new date" : "day";
+    DateInput day = DateInput.read(field(), said);
+    if (!isRequired()) {
+      return List.of();
+    }
+    if (day.when().isPresent() && day.wrong().isEmpty()) {
+      LocalDate date = day.when().get().day();
+      List<String> notes = said.is(CONFIRMED_DATE, date.toString()) ? List.of() : warnings(date);
+      return notes.isEmpty()
+          ? List.of()
+          : List.of(
+              FieldError.input(
+                  field(), String.join(" ", notes) + " Choose another day, or send it again"));
+    }
+    return List.of(
+        FieldError.input(
+            field(),
+            day.wrong().map(w -> "The " + called + " " + w).orElse("Enter the " + called)));
+  }
+
+  /** Returns the date. Call only after {@link #validate} has returned no errors. */
+  EventTime day() {
+    return DateInput.read(field(), said).when().orElseThrow();
+  }
+}

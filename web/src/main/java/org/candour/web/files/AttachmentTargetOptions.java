@@ -1,0 +1,139 @@
+package org.candour.web.files;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.casework.actions.ActionView;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.files.AttachmentTarget;
+import org.candour.casework.files.FileView;
+import org.candour.casework.files.FilesView;
+import org.candour.engine.progress.ReviewStatus;
+import org.candour.engine.progress.StepStatus;
+import org.candour.engine.progress.StepStatus.State;
+import org.candour.journal.ReviewStepKey;
+import org.candour.pathway.Paper;
+import org.candour.wording.FrameworkNames;
+
+/**
+ * Lists and encodes what a case's file can be attached to. The form value is empty for the whole
+ * case; otherwise it is the review, the step and optionally the agency, separated by slashes.
+ *
+ * @param picked the selected value
+ */
+record AttachmentTargetOptions(FilesView view, String picked) {
+  private static final Set<State> BEGUN =
+      Set.of(State.OPEN, State.MET, State.RETURNED, State.WITH_LADDER);
+
+  /** Parses a form value into an attachment target. */
+  static AttachmentTarget parse(String reference, String value) {
+    String[] parts = value.split("/", -1);
+    return parts.length < 2
+        ? new AttachmentTarget.InCase(reference)
+        : new AttachmentTarget.InCase(
+            reference,
+            Optional.of(new ReviewStepKey(parts[0], parts[1])),
+            parts.length > 2 ? Optional.of(parts[2]) : Optional.empty());
+  }
+
+  /** Encodes a file's target as a form value. */
+  static String value(FileView file) {
+    return file.of()
+        .map(of -> of.review() + "/" + of.step() + file.agency().map("/"::concat).orElse(""))
+        .orElse("");
+  }
+
+  /** Returns the targets available to the user; none for a meeting. */
+  List<FilesPage.Target> all() {
+    List<FilesPage.Target> places = new ArrayList<>();
+    view.inCase()
+        .ifPresent(
+            caseView -> {
+              places.add(option("", "The case as a whole"));
+              caseView.assessment().all().forEach(review -> places.addAll(of(review, caseView)));
+            });
+    return places;
+  }
+
+  private List<FilesPage.Target> of(ReviewStatus review, CaseView caseView) {
+    List<FilesPage.Target> places = new ArrayList<>();
+    if (!review.type().isOfCase()) {
+      places.add(
+          option(review.review() + "/" + Paper.REFERRAL, "The referral: " + review.type().name()));
+    }
+    caseView.assessment().plan().actions().stream()
+        .filter(action -> action.review().equals(review.review()))
+        .filter(
+            action ->
+                caseView.caller().runs() || caseView.caller().agencies().contains(action.agency()))
+        .forEach(
+            action ->
+                places.add(
+                    option(review.review() + "/" + action.action(), describe(action.action()))));
+    review.steps().stream()
+        .filter(step -> BEGUN.contains(step.state()))
+        .forEach(step -> places.addAll(of(step, review, caseView)));
+    return places;
+  }
+
+  private List<FilesPage.Target> of(StepStatus step, ReviewStatus review, CaseView caseView) {
+    String value = review.review() + "/" + step.step().id();
+    Collection<String> agencies = step.agencies();
+    if (!agencies.isEmpty()) {
+      return agencies.stream()
+          .filter(
+              agency -> caseView.caller().runs() || caseView.caller().agencies().contains(agency))
+          .map(
+              agency -> option(value + "/" + agency, describe(step, Optional.of(agency), caseView)))
+          .toList();
+    }
+    boolean available =
+        caseView.caller().runs()
+            || picked.equals(value)
+            || caseView.theirs().stream()
+                .anyMatch(
+                    assignedTask ->
+                        assignedTask.review().equals(review.review())
+                            && assignedTask.step().equals(step.step().id()));
+    return available
+        ? List.of(option(value, describe(step, Optional.empty(), caseView)))
+        : List.of();
+  }
+
+  private static String describe(StepStatus step, Optional<String> agency, CaseView caseView) {
+    return step.step().name()
+        + agency.map(id -> ": " + FrameworkNames.agency(caseView.framework(), id)).orElse("");
+  }
+
+  private FilesPage.Target option(String value, String label) {
+    boolean withinPicked = !picked.isEmpty() && value.startsWith(picked + "/");
+    return new FilesPage.Target(value, label, withinPicked || value.equals(picked));
+  }
+
+  /** Describes a file's target; empty for the case or the meeting as a whole. */
+  String describe(FileView file) {
+    return view.inCase()
+        .flatMap(caseView -> file.of().map(of -> describe(of, file.agency(), caseView)))
+        .orElse("");
+  }
+
+  private static String describe(String action) {
+    return "Action " + ActionView.number(action);
+  }
+
+  private static String describe(ReviewStepKey of, Optional<String> agency, CaseView caseView) {
+    if (caseView.assessment().plan().action(of.step(), of.review()).isPresent()) {
+      return describe(of.step());
+    }
+    return of.step().equals(Paper.REFERRAL)
+        ? "The referral"
+        : caseView
+            .assessment()
+            .review(of.review())
+            .flatMap(review -> review.step(of.step()))
+            .map(step -> describe(step, agency, caseView))
+            .orElse("A step of this case");
+  }
+}

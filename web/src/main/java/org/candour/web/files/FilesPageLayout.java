@@ -1,0 +1,51 @@
+package org.candour.web.files;
+
+import java.util.List;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.files.FilesView;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.meetings.MeetingPage;
+import org.candour.web.shared.Page;
+import org.candour.web.shared.Urls;
+
+/** The layout and URLs of the files page, below either a case or a meeting. */
+record FilesPageLayout(
+    Page page, List<CaseHeader> heads, String of, String address, String parentUrl) {
+  private static final String TITLE = "Files";
+  private static final String PATH = "/files";
+
+  static FilesPageLayout of(FilesView view) {
+    return view.inCase()
+        .map(FilesPageLayout::of)
+        .orElseGet(() -> of(view, view.atMeeting().orElseThrow()));
+  }
+
+  private static FilesPageLayout of(CaseView view) {
+    String base = CaseHeader.url(view.caller(), view.reference());
+    return new FilesPageLayout(
+        CaseHeader.subpage(view, view.title() + ": files"),
+        List.of(CaseHeader.of(view, PATH)),
+        "",
+        base + PATH,
+        base);
+  }
+
+  private static FilesPageLayout of(FilesView view, MeetingView meeting) {
+    String base =
+        MeetingPage.address(view.caller(), meeting.standing().body(), meeting.standing().meeting());
+    return new FilesPageLayout(
+        MeetingPage.subpage(view.caller(), meeting, TITLE),
+        List.of(),
+        meeting.standing().bodyName() + ", " + meeting.standing().startsAt().words(),
+        base + PATH,
+        base);
+  }
+
+  /** Returns the URL for erasing the file that an entry attached. */
+  String eraseUrl(long place) {
+    return heads.isEmpty()
+        ? address + Urls.of("erase", Long.toString(place))
+        : parentUrl + Urls.of("history", Long.toString(place), "erase");
+  }
+}

@@ -1,0 +1,20 @@
+package org.candour.web.form;
+
+import org.candour.casework.cases.CaseView;
+
+/** Finds who last recorded a fact of a case. */
+public record LastEditor(CaseView view) {
+  /** Returns that user's name, capitalised to start a sentence. */
+  public String on(String fact) {
+    return view.history().stream()
+        .filter(entry -> entry.what().answers().containsKey(fact))
+        .reduce((earlier, later) -> later)
+        .map(entry -> entry.stamp().by().person())
+        .map(
+            person ->
+                person.equals(view.caller().who().person())
+                    ? "You"
+                    : view.names().getOrDefault(person.value(), "Somebody else"))
+        .orElse("Somebody else");
+  }
+}

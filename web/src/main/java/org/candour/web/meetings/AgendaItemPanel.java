@@ -1,0 +1,169 @@
+package org.candour.web.meetings;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.body.Attendee;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.casework.request.Caller;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.framework.Constitution;
+import org.candour.quorum.QuorumVerdict;
+import org.candour.quorum.UncountedAttendee;
+import org.candour.rule.Enforcement;
+import org.candour.rule.Reason;
+import org.candour.rule.Rule;
+import org.candour.tenancy.PersonId;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.Question.Pick;
+import org.candour.web.shared.ReasonView;
+import org.candour.web.shared.Urls;
+
+/**
+ * One agenda item, with its quorum as text and as a seat diagram.
+ *
+ * @param look the quorum style: met, short or silent
+ * @param underChair any objections to deciding under the current chair
+ * @param concluded the outcome; empty while the item is open
+ * @param unsure the reasons why the outcome cannot be treated as final
+ * @param rule the quorum rule; empty if the framework sets none
+ * @param whole whether the user has access to the whole case and not only this item
+ * @param invited the people invited to this item
+ * @param mayBeInvited the people who can be invited
+ * @param challenges the scrutineer's unanswered challenges in the case
+ */
+public record AgendaItemPanel(
+    String id,
+    String caseTitle,
+    String caseHref,
+    String step,
+    String look,
+    String headline,
+    List<String> says,
+    List<SeatBox> needs,
+    List<SeatBox> seats,
+    List<String> notCounted,
+    String chair,
+    List<ReasonView> underChair,
+    String voting,
+    String rule,
+    String cites,
+    String concluded,
+    List<String> unsure,
+    String decide,
+    String report,
+    boolean open,
+    List<Pick> present,
+    List<String> aside,
+    boolean whole,
+    List<Pick> invited,
+    List<Pick> mayBeInvited,
+    List<ChallengeView> challenges) {
+
+  static AgendaItemPanel of(ItemStanding item, MeetingView view, Caller caller, String address) {
+    QuorumVerdict quorum = item.quorum();
+    Optional<MeetingView.CaseLabel> label = Optional.ofNullable(view.cases().get(item.caseId()));
+    String reference = label.map(MeetingView.CaseLabel::reference).orElse("");
+    Optional<Constitution> constitution =
+        Optional.ofNullable(view.framework().bodies().get(view.standing().body()));
+    Optional<Rule> rule = constitution.flatMap(Constitution::quorumRule);
+    String here = address + Urls.of("items", item.item());
+    return new AgendaItemPanel(
+        item.item(),
+        label.map(MeetingView.CaseLabel::title).orElse(""),
+        CaseHeader.url(caller, reference),
+        label.map(MeetingView.CaseLabel::stepName).orElse(item.step()),
+        look(quorum),
+        SentenceSplitter.first(quorum.says()),
+        SentenceSplitter.rest(quorum.says()),
+        SeatBox.needs(item),
+        SeatBox.of(item, view),
+        quorum.notCounted().stream().map(n -> notCounted(n, view)).toList(),
+        item.chair(),
+        ReasonView.of(item.underChair().stream().toList()),
+        constitution.map(c -> c.voting().words()).orElse(""),
+        rule.map(r -> r.id().value()).orElse(""),
+        rule.map(r -> r.cites().words()).orElse(""),
+        item.concluded().map(o -> outcome(o, label)).orElse(""),
+        view.unsure().getOrDefault(item.item(), List.of()),
+        here,
+        here + "?basis=report",
+        quorum.allows() && item.underChair().filter(AgendaItemPanel::refuses).isEmpty(),
+        present(item, view),
+        aside(item, view),
+        label.map(MeetingView.CaseLabel::opens).orElse(false),
+        invited(item, view, true),
+        invited(item, view, false),
+        label
+            .map(l -> ChallengeView.of(l.challenges(), caller, reference, caller.runs()))
+            .orElse(List.of()));
+  }
+
+  private static List<Pick> invited(ItemStanding item, MeetingView view, boolean are) {
+    return view.maySit().stream()
+        .filter(c -> item.invited().contains(new PersonId(c.person())) == are)
+        .map(c -> new Pick(c.person(), c.name(), false))
+        .toList();
+  }
+
+  private static boolean refuses(Reason reason) {
+    return reason.rule().map(r -> r.level() == Enforcement.REFUSE).orElse(true);
+  }
+
+  private static String look(QuorumVerdict quorum) {
+    return switch (quorum.state()) {
+      case QUORATE -> "met";
+      case NOT_QUORATE -> "short";
+      case NOT_SET -> "silent";
+    };
+  }
+
+  private static String notCounted(UncountedAttendee uncountedAttendee, MeetingView view) {
+    String id = uncountedAttendee.attendee().person().value();
+    return view.names().getOrDefault(id, uncountedAttendee.attendee().shownAs())
+        + " "
+        + uncountedAttendee.why()
+        + ".";
+  }
+
+  /** Returns the outcome as display text, never as a framework id. */
+  private static String outcome(String option, Optional<MeetingView.CaseLabel> label) {
+    if (option.equals(MeetingStatus.NOT_SHOWN)) {
+      return option;
+    }
+    return label.stream()
+        .flatMap(l -> l.options().stream())
+        .filter(o -> o.id().equals(option))
+        .map(o -> o.label())
+        .findFirst()
+        .orElse(
+            option.equals("disagreement")
+                ? "No agreement: it goes up"
+                : "What it came to stands in the case");
+  }
+
+  private static List<Pick> present(ItemStanding item, MeetingView view) {
+    return view.standing().present().stream()
+        .map(Attendee::person)
+        .distinct()
+        .filter(
+            person -> item.sitting().present().stream().anyMatch(a -> a.person().equals(person)))
+        .map(
+            person ->
+                new Pick(
+                    person.value(),
+                    view.names().getOrDefault(person.value(), person.value()),
+                    false))
+        .toList();
+  }
+
+  private static List<String> aside(ItemStanding item, MeetingView view) {
+    return view.standing().present().stream()
+        .map(Attendee::person)
+        .distinct()
+        .filter(
+            person -> item.sitting().present().stream().noneMatch(a -> a.person().equals(person)))
+        .map(person -> view.names().getOrDefault(person.value(), person.value()))
+        .toList();
+  }
+}

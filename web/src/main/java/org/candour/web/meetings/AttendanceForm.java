@@ -1,0 +1,133 @@
+package org.candour.web.meetings;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.body.AttendanceClass;
+import org.candour.body.Attendee;
+import org.candour.body.MeetingMode;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.casework.meetings.MeetingView.Candidate;
+import org.candour.journal.EntryBasis;
+import org.candour.tenancy.PersonId;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/**
+ * The submitted attendance of a meeting. It is compared with the recorded attendance to derive the
+ * commands to execute.
+ */
+record AttendanceForm(MeetingView view, FormData said) {
+  static final String WHERE = "where-";
+  static final String AS = "as-";
+  static final String AWAY = "away";
+  private static final Set<String> PLACES = Set.of("room", "online", AWAY);
+
+  /** An attendance command and the field that it came from. */
+  record Change(Command.OnMeeting command, String control) {}
+
+  List<Change> changes() {
+    return view.maySit().stream().flatMap(this::change).toList();
+  }
+
+  private Stream<Change> change(Candidate candidate) {
+    String control = WHERE + candidate.person();
+    String where = said.text(control);
+    PersonId person = new PersonId(candidate.person());
+    Optional<Attendee> here = findPresent(view, person);
+    if (!PLACES.contains(where) || isUnchanged(here, where, said.text(AS + candidate.person()))) {
+      return Stream.empty();
+    }
+    if (where.equals(AWAY)) {
+      return Stream.of(new Change(new Command.Depart(person), control));
+    }
+    Command.Arrive arrival = arrival(person, where, candidate);
+    return Stream.of(
+        new Change(here.isPresent() ? new Command.AttendOtherwise(arrival) : arrival, control));
+  }
+
+  /** Validates each person's location and attendance class. */
+  List<FieldError> validate() {
+    return view.maySit().stream().flatMap(this::validate).toList();
+  }
+
+  private Stream<FieldError> validate(Candidate candidate) {
+    String control = WHERE + candidate.person();
+    String where = said.text(control);
+    String as = said.text(AS + candidate.person());
+    boolean place = where.isEmpty() || PLACES.contains(where);
+    boolean known =
+        as.isEmpty() || Stream.of(AttendanceClass.values()).anyMatch(c -> c.name().equals(as));
+    return place && known
+        ? Stream.empty()
+        : Stream.of(
+            FieldError.input(
+                control,
+                place
+                    ? "Choose what " + candidate.name() + " is there as"
+                    : "Choose whether " + candidate.name() + " is there, and where"));
+  }
+
+  private Command.Arrive arrival(PersonId person, String where, Candidate candidate) {
+    return new Command.Arrive(
+        person,
+        attendanceClass(said.text(AS + candidate.person()), candidate),
+        mode(where),
+        Optional.empty());
+  }
+
+  private static boolean isUnchanged(Optional<Attendee> here, String where, String as) {
+    return here.map(
+            a ->
+                !where.equals(AWAY)
+                    && a.mode() == mode(where)
+                    && (as.isEmpty() || a.as().name().equals(as)))
+        .orElse(where.equals(AWAY));
+  }
+
+  private static MeetingMode mode(String where) {
+    return where.equals("online") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
+  }
+
+  private static AttendanceClass attendanceClass(String sent, Candidate candidate) {
+    return Stream.of(AttendanceClass.values())
+        .filter(c -> c.name().equals(sent))
+        .findFirst()
+        .orElse(defaultClass(candidate));
+  }
+
+  /**
+   * Returns the default class: member for a seat holder, deputy for a stand-in, and otherwise in
+   * attendance.
+   */
+  static AttendanceClass defaultClass(Candidate candidate) {
+    if (candidate.seats().isEmpty()) {
+      return AttendanceClass.IN_ATTENDANCE;
+    }
+    return candidate.seats().stream().allMatch(s -> s.endsWith("(deputy)"))
+        ? AttendanceClass.DEPUTY
+        : AttendanceClass.MEMBER;
+  }
+
+  static Optional<Attendee> findPresent(MeetingView view, PersonId person) {
+    return view.standing().present().stream().filter(a -> a.person().equals(person)).findFirst();
+  }
+
+  /**
+   * Returns the command options. Attendance entered afterwards is reported as of the start of the
+   * meeting.
+   */
+  CommandOptions terms() {
+    return said.is("basis", "report")
+        ? new CommandOptions(
+            EntryBasis.REPORT,
+            Optional.of(view.standing().startsAt()),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty())
+        : CommandOptions.now();
+  }
+}

@@ -1,0 +1,58 @@
+package org.candour.web.meetings;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.Arrived;
+import org.candour.journal.JournalEvent.Corrected;
+import org.candour.web.shared.Urls;
+
+/** The arrivals recorded at a meeting, excluding withdrawn ones. */
+record MeetingArrivals(MeetingView view, String address) {
+
+  public record Row(long place, String name, String says, String href) {}
+
+  List<Row> list() {
+    Set<Long> withdrawn =
+        view.history().stream()
+            .filter(e -> e.effective() && e.what() instanceof Corrected)
+            .map(e -> ((Corrected) e.what()).place())
+            .collect(Collectors.toSet());
+    return view.history().stream()
+        .filter(e -> e.what() instanceof Arrived a && at(a) && !withdrawn.contains(e.place()))
+        .map(e -> row(e, (Arrived) e.what()))
+        .toList();
+  }
+
+  Optional<Row> find(long place) {
+    return list().stream().filter(r -> r.place() == place).findFirst();
+  }
+
+  private boolean at(Arrived arrived) {
+    return arrived.meeting().equals(view.standing().meeting());
+  }
+
+  private Row row(JournalEntry entry, Arrived arrived) {
+    String id = arrived.person().value();
+    return new Row(
+        entry.place(),
+        view.names().getOrDefault(id, id),
+        MeetingPageFactory.label(arrived.as()) + ", arrived " + entry.stamp().happened().words(),
+        address + Urls.of("arrivals", Long.toString(entry.place()), "withdraw"));
+  }
+
+  /** Returns the cases with a decision that depends on the attendance. */
+  List<String> decidedCases() {
+    return view.standing().items().stream()
+        .filter(i -> i.concluded().isPresent())
+        .map(ItemStanding::caseId)
+        .distinct()
+        .map(id -> Optional.ofNullable(view.cases().get(id)))
+        .flatMap(l -> l.map(MeetingView.CaseLabel::title).stream())
+        .toList();
+  }
+}

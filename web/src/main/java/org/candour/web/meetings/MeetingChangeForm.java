@@ -1,0 +1,120 @@
+package org.candour.web.meetings;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.rule.Reason;
+import org.candour.time.EventTime;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question.Parts;
+
+/** The form that reschedules or cancels a meeting. */
+record MeetingChangeForm(Kind kind, MeetingView view, FormData said) {
+  private static final String STARTS = "starts";
+  private static final String REASON = "reason";
+
+  /** The kind of change. */
+  enum Kind {
+    MOVE("move", "Move the meeting"),
+    CALL_OFF("call-off", "Call the meeting off");
+
+    private final String path;
+    private final String title;
+
+    Kind(String path, String title) {
+      this.path = path;
+      this.title = title;
+    }
+
+    static Kind of(String path) {
+      return Stream.of(values()).filter(k -> k.path.equals(path)).findFirst().orElseThrow();
+    }
+
+    String title() {
+      return title;
+    }
+
+    /** Maps a refusal reason from the engine to the field it concerns. */
+    FieldError toFieldError(Reason reason) {
+      boolean own = reason.field().filter(this::has).isPresent();
+      return FieldError.of(reason, own ? this == MOVE ? STARTS : REASON : "");
+    }
+
+    private boolean has(String field) {
+      return this == MOVE ? field.equals("startsAt") : field.equals(REASON);
+    }
+  }
+
+  MeetingChangePage page(List<FieldError> wrong, Casework casework) {
+    String meeting =
+        MeetingPage.address(view.caller(), view.standing().body(), view.standing().meeting());
+    return new MeetingChangePage(
+        kind == Kind.MOVE,
+        kind.title,
+        view.standing().bodyName() + ", " + view.standing().startsAt().words(),
+        meeting + "/" + kind.path,
+        meeting,
+        view.standing().items().stream()
+            .filter(item -> item.concluded().isEmpty())
+            .flatMap(item -> Optional.ofNullable(view.cases().get(item.caseId())).stream())
+            .map(label -> label.title() + ": " + label.stepName())
+            .toList(),
+        Parts.of(STARTS, said),
+        FieldError.messageFor(STARTS, wrong),
+        MeetingDateWarnings.of(day(), kind == Kind.MOVE ? notes(casework) : List.of()),
+        said.text(REASON),
+        FieldError.messageFor(REASON, wrong),
+        CommandOptionFields.of(said, wrong.stream().anyMatch(FieldError::yields), "", wrong),
+        ErrorSummary.of(wrong));
+  }
+
+  private Optional<EventTime> day() {
+    return kind == Kind.MOVE ? DateInput.read(STARTS, said).when() : Optional.empty();
+  }
+
+  private List<String> notes(Casework casework) {
+    return day()
+        .map(
+            when ->
+                casework
+                    .meetings()
+                    .dateWarnings(
+                        view.caller().who(),
+                        view.standing().body(),
+                        view.standing().meeting(),
+                        when.day()))
+        .orElse(List.of());
+  }
+
+  /** Whether the new date has warnings that the user has not yet seen. */
+  boolean needsConfirmation(Casework casework) {
+    return MeetingDateWarnings.of(day(), notes(casework)).needsConfirmation(said);
+  }
+
+  List<FieldError> validate() {
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(said));
+    if (kind == Kind.CALL_OFF) {
+      wrong.addAll(CommandOptionFields.checkLength(REASON, said));
+      if (said.text(REASON).isEmpty()) {
+        wrong.add(FieldError.input(REASON, "Say why the meeting is not held"));
+      }
+      return wrong;
+    }
+    wrong.addAll(ScheduleMeetingForm.validateStart(said));
+    return wrong;
+  }
+
+  Command.OnMeeting command() {
+    return kind == Kind.MOVE
+        ? new Command.MoveMeeting(day().orElseThrow())
+        : new Command.CallOffMeeting(said.text(REASON));
+  }
+}

@@ -1,0 +1,27 @@
+package org.candour.web.meetings;
+
+import java.util.List;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.Question.Parts;
+
+/**
+ * View model of the page that reschedules or cancels a meeting.
+ *
+ * @param moves whether it is being rescheduled
+ * @param items the undecided agenda items, which the change also affects
+ */
+public record MeetingChangePage(
+    boolean moves,
+    String title,
+    String meeting,
+    String action,
+    String back,
+    List<String> items,
+    Parts starts,
+    String startsError,
+    MeetingDateWarnings proposed,
+    String reason,
+    String reasonError,
+    CommandOptionFields manner,
+    ErrorSummary wrong) {}

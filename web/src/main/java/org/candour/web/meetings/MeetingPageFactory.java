@@ -1,0 +1,137 @@
+package org.candour.web.meetings;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.body.AttendanceClass;
+import org.candour.body.Attendee;
+import org.candour.body.MeetingMode;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.casework.meetings.MeetingView.Candidate;
+import org.candour.casework.request.Caller;
+import org.candour.criteria.Value;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalEvent.MeetingCalledOff;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question.Pick;
+import org.candour.web.meetings.bodies.BodyPage;
+
+/** Builds the view model of a meeting. */
+record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
+
+  MeetingPage page(List<FieldError> wrong, Instant now) {
+    MeetingStatus standing = view.standing();
+    String address = MeetingPage.address(caller, standing.body(), standing.meeting());
+    List<MeetingPage.Person> others = people(false);
+    return new MeetingPage(
+        standing.bodyName(),
+        standing.startsAt().words(),
+        view.closed().orElse(""),
+        standing.mode() == MeetingMode.REMOTE
+            ? "Online only"
+            : "In a room, and online for those who join so",
+        address,
+        calledOff(),
+        view.mayChange(),
+        !now.isBefore(standing.startsAt().start()),
+        !now.isBefore(LondonTime.startOf(standing.startsAt().day())),
+        !now.isBefore(LondonTime.endOf(standing.startsAt().day())),
+        view.files(),
+        view.keeps() && !standing.calledOff() && !now.isBefore(standing.startsAt().start()),
+        caller.runs(),
+        RsvpPanel.of(view, said, wrong, now),
+        standing.items().stream().map(i -> AgendaItemPanel.of(i, view, caller, address)).toList(),
+        BodyPage.items(view.agenda()),
+        BodyPage.url(caller, standing.body()),
+        people(true),
+        others,
+        (int) others.stream().filter(person -> !person.where().equals(AttendanceForm.AWAY)).count(),
+        standing.left().stream().map(a -> name(a.person())).distinct().toList(),
+        new MeetingArrivals(view, address).list(),
+        ChairPanel.of(view, said, wrong),
+        ErrorSummary.of(wrong));
+  }
+
+  /** Returns the reason why the meeting was cancelled, or empty if it was not. */
+  private String calledOff() {
+    return view.history().stream()
+        .map(JournalEntry::what)
+        .filter(MeetingCalledOff.class::isInstance)
+        .map(MeetingPageFactory::reason)
+        .findFirst()
+        .orElse("");
+  }
+
+  private static String reason(JournalEvent event) {
+    Value reason = event.answers().get("reason");
+    if (reason == null) {
+      return "The reason is shown only to members of the meeting.";
+    }
+    return reason.open() instanceof Value.Text text ? text.text() : "The reason has been erased.";
+  }
+
+  private List<MeetingPage.Person> people(boolean seated) {
+    return view.maySit().stream()
+        .filter(c -> c.seats().isEmpty() != seated)
+        .map(this::person)
+        .toList();
+  }
+
+  private MeetingPage.Person person(Candidate candidate) {
+    Optional<Attendee> here = AttendanceForm.findPresent(view, new PersonId(candidate.person()));
+    return new MeetingPage.Person(
+        candidate.person(),
+        candidate.name(),
+        capacity(candidate),
+        String.join("; ", candidate.seats()),
+        where(candidate, here),
+        Stream.of(AttendanceClass.values())
+            .filter(c -> !c.seated() || !candidate.seats().isEmpty())
+            .map(c -> pick(c, candidate, here))
+            .toList());
+  }
+
+  private static String capacity(Candidate candidate) {
+    return !candidate.seats().isEmpty()
+            || candidate.agency().isEmpty()
+            || candidate.capacity().contains(candidate.agency())
+        ? candidate.capacity()
+        : candidate.capacity() + ", " + candidate.agency();
+  }
+
+  private String where(Candidate candidate, Optional<Attendee> here) {
+    String sent = said.text(AttendanceForm.WHERE + candidate.person());
+    if (!sent.isEmpty()) {
+      return sent;
+    }
+    return here.map(a -> a.mode() == MeetingMode.REMOTE ? "online" : "room")
+        .orElse(AttendanceForm.AWAY);
+  }
+
+  private Pick pick(AttendanceClass as, Candidate candidate, Optional<Attendee> here) {
+    String sent = said.text(AttendanceForm.AS + candidate.person());
+    AttendanceClass now = here.map(Attendee::as).orElse(AttendanceForm.defaultClass(candidate));
+    return new Pick(as.name(), label(as), sent.isEmpty() ? as == now : as.name().equals(sent));
+  }
+
+  static String label(AttendanceClass as) {
+    return switch (as) {
+      case MEMBER -> "Member";
+      case DEPUTY -> "Deputy";
+      case IN_ATTENDANCE -> "In attendance";
+      case INVITEE -> "Invited";
+      case PRESENTER -> "Presenting";
+    };
+  }
+
+  private String name(PersonId person) {
+    return view.names().getOrDefault(person.value(), person.value());
+  }
+}

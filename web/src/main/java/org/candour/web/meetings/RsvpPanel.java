@@ -1,0 +1,131 @@
+package org.candour.web.meetings;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.casework.command.Command;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.engine.meetings.Invitees.Invitee;
+import org.candour.rule.Sentence;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question.Pick;
+
+/**
+ * Shows the replies to a meeting's invitations and the link for joining online.
+ *
+ * @param link the joining URL; empty if there is none
+ * @param keeps whether the user may set the link
+ * @param rows the expected attendees, shown to those who manage the body's meetings
+ * @param silent the names of those who have not replied; empty if all have
+ * @param people those for whom the user may reply; empty if the meeting is over or the user is not
+ *     expected
+ * @param deputies those who may attend as a deputy
+ */
+public record RsvpPanel(
+    String link,
+    String linkError,
+    boolean keeps,
+    List<Row> rows,
+    String silent,
+    List<Pick> people,
+    String comes,
+    String comesError,
+    List<Pick> deputies) {
+  static final String COMES = "comes";
+  static final String LINK = "link";
+  private static final String PERSON = "expected";
+  private static final String DEPUTY = "deputy";
+
+  /** An expected attendee and their reply. */
+  public record Row(String name, String seats, String says, String colour) {}
+
+  static RsvpPanel of(MeetingView view, FormData formData, List<FieldError> wrong, Instant now) {
+    boolean unit = view.caller().runs();
+    boolean over = !now.isBefore(LondonTime.endOf(view.standing().startsAt().day()));
+    List<Invitee> invitees =
+        view.caller().closed() || (over && !unit)
+            ? List.of()
+            : unit ? view.expected() : view.ownResponse().stream().toList();
+    List<String> silent =
+        view.expected().stream()
+            .filter(invitee -> invitee.said().isEmpty())
+            .map(invitee -> name(view, invitee.person()))
+            .toList();
+    return new RsvpPanel(
+        formData.text(LINK).isEmpty() ? view.link() : formData.text(LINK),
+        FieldError.messageFor(LINK, wrong),
+        view.keeps() && !view.caller().scrutinises() && !view.caller().closed(),
+        view.keeps()
+            ? view.expected().stream().map(invitee -> row(view, invitee)).toList()
+            : List.of(),
+        silent.isEmpty() || over ? "" : Sentence.and(silent),
+        invitees.stream()
+            .map(
+                invitee ->
+                    new Pick(
+                        invitee.person().value(),
+                        name(view, invitee.person()),
+                        formData.text(PERSON).isEmpty()
+                            ? invitee.person().equals(view.caller().who().person())
+                            : formData.is(PERSON, invitee.person().value())))
+            .toList(),
+        formData.text(COMES).isEmpty()
+            ? view.ownResponse()
+                .flatMap(Invitee::said)
+                .map(meetingAnswered -> meetingAnswered.comes() ? "yes" : "no")
+                .orElse("")
+            : formData.text(COMES),
+        FieldError.messageFor(COMES, wrong),
+        invitees.stream()
+            .flatMap(invitee -> invitee.deputies().stream())
+            .distinct()
+            .map(who -> new Pick(who.value(), name(view, who), formData.is(DEPUTY, who.value())))
+            .toList());
+  }
+
+  private static Row row(MeetingView view, Invitee invitee) {
+    Optional<Boolean> comes = invitee.said().map(answer -> answer.comes());
+    String deputy =
+        invitee
+            .said()
+            .flatMap(answer -> answer.deputy())
+            .map(who -> ". Sends " + name(view, who))
+            .orElse("");
+    return new Row(
+        name(view, invitee.person()),
+        invitee.seats().isEmpty() ? "Invited to an item" : String.join("; ", invitee.seats()),
+        comes.map(yes -> yes ? "Comes" : "Apologies" + deputy).orElse("No answer yet"),
+        comes.map(yes -> yes ? "green" : "grey").orElse("yellow"));
+  }
+
+  private static String name(MeetingView view, PersonId person) {
+    return view.names().getOrDefault(person.value(), person.value());
+  }
+
+  /** Validates a reply to an invitation. */
+  static List<FieldError> validate(FormData formData) {
+    return Stream.of(
+            formData.person(PERSON).isPresent()
+                ? Optional.<FieldError>empty()
+                : Optional.of(FieldError.input(PERSON, "Choose who it is about")),
+            Set.of("yes", "no").contains(formData.text(COMES))
+                ? Optional.<FieldError>empty()
+                : Optional.of(FieldError.input(COMES, "Say whether they come")))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Builds the reply command. A deputy counts only if the invitee is not coming. */
+  static Command.OnMeeting replyCommand(FormData formData) {
+    boolean comes = formData.is(COMES, "yes");
+    return new Command.AnswerInvitation(
+        formData.person(PERSON).orElseThrow(),
+        comes,
+        comes ? Optional.empty() : formData.person(DEPUTY));
+  }
+}

@@ -1,0 +1,119 @@
+package org.candour.web.meetings;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.candour.body.MeetingMode;
+import org.candour.casework.Casework;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.request.Caller;
+import org.candour.engine.meetings.JoiningLink;
+import org.candour.journal.EntryBasis;
+import org.candour.rule.Reason;
+import org.candour.time.EventTime;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question.Parts;
+import org.candour.web.form.Question.Pick;
+
+/** The form that schedules a meeting of a body. */
+record ScheduleMeetingForm(FormData said, Caller caller) {
+  private static final String STARTS = "starts";
+
+  static FormData prefilled(String body) {
+    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
+    form.putSingle("body", body);
+    return new FormData(form);
+  }
+
+  /** Returns the warnings about the meeting's date. */
+  MeetingDateWarnings proposed(Casework casework) {
+    Optional<EventTime> when = DateInput.read(STARTS, said).when();
+    return MeetingDateWarnings.of(
+        when,
+        when.map(w -> casework.meetings().dateWarnings(caller.who(), w.day())).orElse(List.of()));
+  }
+
+  ScheduleMeetingPage page(List<FieldError> wrong, MeetingDateWarnings proposed) {
+    return new ScheduleMeetingPage(
+        caller.framework().bodies().values().stream()
+            .map(c -> c.body())
+            .map(b -> new Pick(b.id(), b.name(), said.is("body", b.id())))
+            .toList(),
+        FieldError.messageFor("body", wrong),
+        Parts.of(STARTS, said),
+        FieldError.messageFor(STARTS, wrong),
+        proposed,
+        said.is("mode", "remote"),
+        link(),
+        FieldError.messageFor(RsvpPanel.LINK, wrong),
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(wrong));
+  }
+
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>();
+    if (caller.framework().body(body()).isEmpty()) {
+      wrong.add(FieldError.input("body", "Choose who meets"));
+    }
+    wrong.addAll(validateStart(said));
+    wrong.addAll(validateMode(said));
+    if (!link().isEmpty() && !JoiningLink.isValid(link())) {
+      wrong.add(FieldError.input(RsvpPanel.LINK, JoiningLink.ASKS));
+    }
+    return wrong;
+  }
+
+  /** Returns the URL for joining online; empty if there is none yet. */
+  String link() {
+    return said.text(RsvpPanel.LINK);
+  }
+
+  /** Validates the start time. */
+  static List<FieldError> validateStart(FormData formData) {
+    DateInput starts = DateInput.read(STARTS, formData);
+    return starts
+        .wrong()
+        .map(w -> List.of(FieldError.input(STARTS, "The start of the meeting " + w)))
+        .orElseGet(
+            () ->
+                starts.when().isEmpty()
+                    ? List.of(FieldError.input(STARTS, "Enter when the meeting starts"))
+                    : List.of());
+  }
+
+  /** Validates the meeting mode. */
+  static List<FieldError> validateMode(FormData formData) {
+    return Set.of("", "room", "remote").contains(formData.text("mode"))
+        ? List.of()
+        : List.of(FieldError.input("mode", "Choose whether it is in a room or remote"));
+  }
+
+  static FieldError errors(Reason reason) {
+    return FieldError.of(
+        reason, reason.field().filter("startsAt"::equals).map(f -> STARTS).orElse(""));
+  }
+
+  String body() {
+    return said.text("body");
+  }
+
+  EventTime startsAt() {
+    return DateInput.read(STARTS, said).when().orElseThrow();
+  }
+
+  MeetingMode mode() {
+    return said.is("mode", "remote") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
+  }
+
+  CommandOptions terms() {
+    return new CommandOptions(
+        EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), said.key());
+  }
+}

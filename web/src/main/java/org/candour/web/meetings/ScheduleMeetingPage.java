@@ -1,0 +1,19 @@
+package org.candour.web.meetings;
+
+import java.util.List;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.Question.Parts;
+import org.candour.web.form.Question.Pick;
+
+/** View model of the form that schedules a meeting. */
+public record ScheduleMeetingPage(
+    List<Pick> bodies,
+    String bodyError,
+    Parts starts,
+    String startsError,
+    MeetingDateWarnings proposed,
+    boolean remote,
+    String link,
+    String linkError,
+    String key,
+    ErrorSummary wrong) {}

@@ -1,0 +1,205 @@
+package org.candour.web.meetings.bodies;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.UUID;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.meetings.BodyView;
+import org.candour.casework.request.Caller;
+import org.candour.edge.MaxBodySize;
+import org.candour.pathway.RecurringDuty;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.Page;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the standing duties, records that one was done, and withdraws such a record. */
+@Path("p/{partnership}/duties")
+@Controller
+@RequestScoped
+public class StandingDutyController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response list(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return pages.show(
+        "meetings/bodies/duties.vm",
+        BodyPage.layout(caller, "Standing duties").withBanner(FlashMessage.textFor(done)),
+        DutiesPage.of(casework.duties().all(caller.who()), caller, now.instant()));
+  }
+
+  @GET
+  @Path("{duty}")
+  public Response form(@PathParam("duty") String duty, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(
+        200, caller, form(caller, duty, new FormData(new MultivaluedHashMap<>())), List.of());
+  }
+
+  @POST
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  @Path("{duty}")
+  public Response done(
+      @PathParam("duty") String duty,
+      MultivaluedMap<String, String> sent,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    DutyForm form = form(caller, duty, formData);
+    List<FieldError> wrong = CommandOptionFields.validate(formData);
+    return wrong.isEmpty()
+        ? OutcomePage.of(
+            casework
+                .duties()
+                .recordDone(caller.who(), form.command(), CommandOptionFields.options(formData)),
+            done -> PageResponses.redirectTo(returnUrl(caller, done), FlashMessage.RECORDED),
+            (status, reasons) ->
+                show(status, caller, form, reasons.stream().map(form::toFieldError).toList()))
+        : show(422, caller, form, wrong);
+  }
+
+  @GET
+  @Path("{duty}/{place: \\d{1,9}}/back")
+  public Response confirmWithdrawal(
+      @PathParam("duty") String duty,
+      @PathParam("place") long place,
+      @Context SecurityContext security) {
+    return confirmWithdrawal(
+        200, callers.requireCaller(partnership, security), duty, place, List.of());
+  }
+
+  @POST
+  @Path("{duty}/{place: \\d{1,9}}/back")
+  public Response takeBack(
+      @PathParam("duty") String duty,
+      @PathParam("place") long place,
+      MultivaluedMap<String, String> sent,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return OutcomePage.of(
+        casework
+            .duties()
+            .withdraw(
+                caller.who(),
+                new Command.TakeBackDuty(duty, place),
+                CommandOptionFields.options(new FormData(sent))),
+        view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.TAKEN_BACK),
+        (status, reasons) ->
+            confirmWithdrawal(
+                status,
+                caller,
+                duty,
+                place,
+                reasons.stream().map(r -> FieldError.of(r, "")).toList()));
+  }
+
+  private Response show(int status, Caller caller, DutyForm form, List<FieldError> wrong) {
+    return pages.show(
+        status,
+        "meetings/bodies/done.vm",
+        subpage(caller, "Record that it was done").failing(!wrong.isEmpty()),
+        form.page(wrong));
+  }
+
+  private DutyForm form(Caller caller, String duty, FormData formData) {
+    BodyView view = view(caller, duty);
+    return new DutyForm(
+        view.duty(duty).orElseThrow(NotFoundException::new),
+        BodyPage.name(view),
+        DutyPanel.url(caller, duty),
+        returnUrl(caller, view),
+        formData);
+  }
+
+  private Response confirmWithdrawal(
+      int status, Caller caller, String duty, long place, List<FieldError> wrong) {
+    BodyView view = view(caller, duty);
+    DutyPanel panel =
+        DutyPanel.of(
+            view.duty(duty).orElseThrow(NotFoundException::new), view, caller, now.instant());
+    String action = DutyPanel.url(caller, duty) + Urls.of(Long.toString(place), "back");
+    DutyPanel.Line line =
+        panel.done().stream()
+            .filter(l -> l.href().equals(action))
+            .findFirst()
+            .orElseThrow(NotFoundException::new);
+    return pages.show(
+        status,
+        "meetings/bodies/back.vm",
+        subpage(caller, "Take an entry back").failing(!wrong.isEmpty()),
+        new DutyWithdrawalPage(
+            BodyPage.name(view),
+            panel.name(),
+            line,
+            action,
+            returnUrl(caller, view),
+            UUID.randomUUID().toString(),
+            ErrorSummary.of(wrong)));
+  }
+
+  private BodyView view(Caller caller, String duty) {
+    return view(casework, caller, duty);
+  }
+
+  static BodyView view(Casework casework, Caller caller, String duty) {
+    RecurringDuty recurringDuty = caller.framework().duties().get(duty);
+    if (recurringDuty == null) {
+      throw new NotFoundException();
+    }
+    return casework
+        .duties()
+        .of(caller.who(), recurringDuty.body().orElse(""))
+        .orElseThrow(NotFoundException::new);
+  }
+
+  /**
+   * Returns the URL to go back to: the body's page, or the duty list for a duty that belongs to no
+   * body.
+   */
+  static String returnUrl(Caller caller, BodyView view) {
+    return view.body().isEmpty() ? list(caller) : BodyPage.url(caller, view.body());
+  }
+
+  private static String list(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "duties");
+  }
+
+  static Page subpage(Caller caller, String title) {
+    return BodyPage.layout(caller, title)
+        .withBreadcrumbs(
+            Link.to("Meetings", Urls.of("p", caller.who().partnership().value(), "meetings")),
+            Link.to("Standing duties", list(caller)));
+  }
+}

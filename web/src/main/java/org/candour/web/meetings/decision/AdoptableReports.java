@@ -1,0 +1,37 @@
+package org.candour.web.meetings.decision;
+
+import java.util.List;
+import org.candour.casework.cases.CaseView;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+
+/**
+ * Finds earlier reports of the same decision that had no effect, which a valid decision may adopt.
+ *
+ * @param settles whether the decision settles a disagreement, and so can adopt only earlier
+ *     settlements
+ */
+record AdoptableReports(CaseView view, ItemStanding item, boolean settles) {
+  List<JournalEntry> of(String option) {
+    return view.history().stream()
+        .filter(e -> !e.effective())
+        .filter(e -> matches(e.what(), option))
+        .toList();
+  }
+
+  private boolean matches(JournalEvent event, String option) {
+    if (settles) {
+      return event instanceof JournalEvent.DisagreementSettled disagreementSettled
+          && matches(disagreementSettled.review(), disagreementSettled.step())
+          && disagreementSettled.option().equals(option);
+    }
+    return event instanceof JournalEvent.DecisionMade decisionMade
+        && matches(decisionMade.review(), decisionMade.step())
+        && decisionMade.option().equals(option);
+  }
+
+  private boolean matches(String review, String step) {
+    return review.equals(item.review()) && step.equals(item.step());
+  }
+}

@@ -1,0 +1,131 @@
+package org.candour.web.meetings.decision;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.body.Attendee;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.criteria.Facts;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.framework.Constitution;
+import org.candour.quorum.vote.Ballot;
+import org.candour.quorum.vote.CastingVote;
+import org.candour.quorum.vote.Vote;
+import org.candour.tenancy.PersonId;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/**
+ * The vote fields of an item, one per eligible voter. A person who holds two seats has one vote.
+ */
+record BallotFields(
+    MeetingView meeting, ItemStanding item, Optional<String> business, Facts facts, FormData said) {
+  private static final String VOTE = "vote-";
+  private static final String CASTING = "casting-vote";
+
+  private List<Attendee> voters() {
+    Map<PersonId, Attendee> voters = new LinkedHashMap<>();
+    item.sitting().present().stream()
+        .filter(a -> a.as().seated() && a.seat().isPresent() && a.terms().votes())
+        .forEach(a -> voters.putIfAbsent(a.person(), a));
+    return List.copyOf(voters.values());
+  }
+
+  List<DecisionPage.Ballot> list() {
+    return Stream.concat(
+            voters().stream()
+                .map(a -> ballot(VOTE + a.person().value(), name(a), a.terms().name())),
+            castingVoter().map(a -> ballot(CASTING, name(a), "Casting vote, if there is a tie")))
+        .toList();
+  }
+
+  private DecisionPage.Ballot ballot(String field, String who, String what) {
+    return new DecisionPage.Ballot(field, who, what, said.text(field));
+  }
+
+  /** Returns the chair, if the framework gives them a casting vote on this business. */
+  private Stream<Attendee> castingVoter() {
+    return constitution()
+        .map(Constitution::voting)
+        .filter(CastingVote.class::isInstance)
+        .map(CastingVote.class::cast)
+        .filter(rule -> rule.givesSecondVote(business, facts))
+        .stream()
+        .flatMap(rule -> item.sitting().chairing().stream().limit(1));
+  }
+
+  private String name(Attendee a) {
+    return meeting.names().getOrDefault(a.person().value(), a.shownAs());
+  }
+
+  /** Returns the framework's voting rule as text. */
+  String rule() {
+    return constitution().map(c -> c.voting().words()).orElse("");
+  }
+
+  private Optional<Constitution> constitution() {
+    return Optional.ofNullable(meeting.framework().bodies().get(meeting.standing().body()))
+        .map(c -> c.on(business));
+  }
+
+  List<Vote> votes() {
+    return Stream.concat(
+            voters().stream().flatMap(this::vote),
+            castingVoter().flatMap(a -> parseBallot(CASTING).map(b -> Vote.casting(a.person(), b))))
+        .toList();
+  }
+
+  /** Validates the submitted votes. */
+  List<FieldError> validate() {
+    boolean unknown =
+        list().stream()
+            .anyMatch(
+                b -> !said.text(b.name()).isEmpty() && parseBallot(b.name()).findFirst().isEmpty());
+    return unknown
+        ? List.of(FieldError.input("votes", "Choose for, against or abstained for each vote"))
+        : List.of();
+  }
+
+  private Stream<Vote> vote(Attendee voter) {
+    return cast(voter).map(b -> new Vote(voter.person(), voter.seat().orElseThrow(), b));
+  }
+
+  private Stream<Ballot> cast(Attendee voter) {
+    return parseBallot(VOTE + voter.person().value());
+  }
+
+  private Stream<Ballot> parseBallot(String field) {
+    String sent = said.text(field);
+    return Stream.of(Ballot.values()).filter(b -> b.name().equals(sent));
+  }
+
+  List<AnswerLine> lines() {
+    return Stream.concat(
+            voters().stream()
+                .map(
+                    a ->
+                        new AnswerLine(
+                            name(a),
+                            cast(a).map(BallotFields::label).findFirst().orElse("Not taken"))),
+            castingVoter()
+                .flatMap(
+                    a ->
+                        parseBallot(CASTING)
+                            .map(
+                                b ->
+                                    new AnswerLine(
+                                        name(a) + ", casting vote", BallotFields.label(b)))))
+        .toList();
+  }
+
+  private static String label(Ballot ballot) {
+    return switch (ballot) {
+      case AYE -> "For";
+      case NO -> "Against: kept as dissent";
+      case ABSTAIN -> "Abstained";
+    };
+  }
+}

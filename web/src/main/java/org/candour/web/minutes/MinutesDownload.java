@@ -1,0 +1,57 @@
+package org.candour.web.minutes;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.minutes.MinutesPaper;
+import org.candour.edge.Heavy;
+import org.candour.edge.PaperDownload;
+import org.candour.printing.GeneratedPaper;
+import org.candour.web.shared.PageCallerResolver;
+
+/** Downloads minutes as PDF or Word. It renders no page, so it is not an MVC controller. */
+@Path(
+    "p/{partnership}/meetings/{body}/{meeting}/minutes/versions/{version: [0-9]{1,6}}/{form:"
+        + " pdf|word}")
+@RequestScoped
+public class MinutesDownload {
+  @Inject Casework casework;
+  @Inject PaperDownload papers;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
+
+  @PathParam("version")
+  int version;
+
+  /** Returns the parts of the minutes that the caller may read. */
+  @GET
+  @Heavy
+  public Response file(@PathParam("form") String form, @Context SecurityContext security) {
+    GeneratedPaper paper =
+        casework
+            .minutes()
+            .view(
+                PageCallerResolver.tenantUser(partnership, security),
+                body,
+                meeting,
+                Optional.of(version))
+            .map(MinutesPaper::of)
+            .orElseThrow(NotFoundException::new);
+    return form.equals("pdf") ? papers.pdf(paper) : papers.word(paper);
+  }
+}

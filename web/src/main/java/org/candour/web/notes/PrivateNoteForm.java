@@ -1,0 +1,66 @@
+package org.candour.web.notes;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.notes.NoteService;
+import org.candour.casework.notes.PrivateNote;
+import org.candour.form.TextInput;
+import org.candour.time.EventTime;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/**
+ * The submitted form for one private note: it sets the text and due date, marks the note as done,
+ * or removes it.
+ */
+record PrivateNoteForm(FormData said, Optional<PrivateNote> before) {
+  static final String NOTE = "note";
+  static final String TEXT = "text";
+  static final String BY = "by";
+  private static final String DO = "do";
+
+  boolean removes() {
+    return said.is(DO, "remove");
+  }
+
+  private boolean writes() {
+    return said.is(DO, "write");
+  }
+
+  String id() {
+    return said.text(NOTE);
+  }
+
+  String text() {
+    return removes() ? "" : writes() ? said.text(TEXT) : before.map(PrivateNote::text).orElse("");
+  }
+
+  Optional<LocalDate> dueDate() {
+    return writes()
+        ? DateInput.read(BY, said).when().map(EventTime::day)
+        : before.flatMap(PrivateNote::by);
+  }
+
+  /** Whether the task is marked as done. Editing a task reopens it. */
+  boolean done() {
+    return said.is(DO, "done");
+  }
+
+  List<FieldError> validate() {
+    List<FieldError> wrong = new ArrayList<>();
+    if (writes()) {
+      if (text().isEmpty()) {
+        wrong.add(FieldError.input(TEXT, "Enter your note"));
+      } else if (TextInput.length(text()) > NoteService.MAX_LENGTH) {
+        wrong.add(FieldError.input(TEXT, "Your note must be 10,000 characters or fewer"));
+      }
+      DateInput.read(BY, said)
+          .wrong()
+          .ifPresent(says -> wrong.add(FieldError.input(BY, "The day " + says)));
+    }
+    return wrong;
+  }
+}

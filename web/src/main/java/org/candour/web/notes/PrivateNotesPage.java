@@ -1,0 +1,127 @@
+package org.candour.web.notes;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.notes.PrivateNote;
+import org.candour.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question;
+import org.candour.web.shared.Badge;
+import org.candour.web.shared.Urls;
+
+/**
+ * View model of a user's private notes and tasks on a case, with a form to add or edit one.
+ *
+ * @param note the id under which the form saves, so that submitting twice creates only one note
+ * @param changes whether the form edits an existing note
+ * @param writes whether notes can be saved; false if the partnership is closed
+ */
+public record PrivateNotesPage(
+    CaseHeader head,
+    String address,
+    List<Group> groups,
+    String note,
+    boolean changes,
+    boolean writes,
+    String text,
+    Question.Parts by,
+    ErrorSummary wrong) {
+
+  /** Either the open tasks or all other notes. */
+  public record Group(String heading, List<Line> lines) {}
+
+  /**
+   * One note.
+   *
+   * @param name the start of its text
+   * @param badge the status of its due date; it has no text for a plain note
+   * @param day the due date; empty if there is none
+   * @param at the date on which it was written, formatted
+   */
+  public record Line(
+      String id,
+      String href,
+      String name,
+      String text,
+      Badge badge,
+      String day,
+      boolean done,
+      String at) {}
+
+  static PrivateNotesPage of(
+      CaseView view,
+      List<PrivateNote> notes,
+      Optional<PrivateNote> changed,
+      FormData formData,
+      List<FieldError> wrong,
+      LocalDate today) {
+    String address = address(view);
+    boolean sent = !formData.text(PrivateNoteForm.NOTE).isEmpty();
+    return new PrivateNotesPage(
+        CaseHeader.of(view, "/notes"),
+        address,
+        Stream.of(
+                new Group("To do", lines(notes, true, address, today)),
+                new Group("Notes", lines(notes, false, address, today)))
+            .filter(group -> !group.lines().isEmpty())
+            .toList(),
+        sent
+            ? formData.text(PrivateNoteForm.NOTE)
+            : changed.map(PrivateNote::id).orElseGet(() -> UUID.randomUUID().toString()),
+        changed.isPresent(),
+        !view.caller().closed(),
+        sent ? formData.text(PrivateNoteForm.TEXT) : changed.map(PrivateNote::text).orElse(""),
+        sent
+            ? Question.Parts.of(PrivateNoteForm.BY, formData)
+            : changed
+                .flatMap(PrivateNote::by)
+                .map(PrivateNotesPage::parts)
+                .orElseGet(PrivateNotesPage::none),
+        ErrorSummary.of(wrong));
+  }
+
+  static String address(CaseView view) {
+    return CaseHeader.url(view.caller(), view.reference()) + "/notes";
+  }
+
+  private static List<Line> lines(
+      List<PrivateNote> notes, boolean open, String address, LocalDate today) {
+    return notes.stream()
+        .filter(privateNote -> privateNote.isOpen() == open)
+        .map(privateNote -> line(privateNote, address, today))
+        .toList();
+  }
+
+  private static Line line(PrivateNote privateNote, String address, LocalDate today) {
+    return new Line(
+        privateNote.id(),
+        address + "?note=" + Urls.encode(privateNote.id()) + "#text",
+        privateNote.name(),
+        privateNote.text(),
+        privateNote.isOpen()
+            ? Badge.due(LondonTime.endOf(privateNote.by().orElseThrow()), LondonTime.startOf(today))
+            : new Badge(Badge.Look.DONE, privateNote.done() ? "Done" : ""),
+        privateNote.by().map(LondonTime::format).orElse(""),
+        privateNote.done(),
+        LondonTime.format(LondonTime.dayOf(privateNote.at())));
+  }
+
+  private static Question.Parts parts(LocalDate day) {
+    return new Question.Parts(
+        Integer.toString(day.getDayOfMonth()),
+        Integer.toString(day.getMonthValue()),
+        Integer.toString(day.getYear()),
+        "");
+  }
+
+  private static Question.Parts none() {
+    return new Question.Parts("", "", "", "");
+  }
+}

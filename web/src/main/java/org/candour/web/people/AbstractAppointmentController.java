@@ -1,0 +1,129 @@
+package org.candour.web.people;
+
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.FormStage;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * Base controller for appointing a person in three stages: role and dates, declarations, and
+ * preview.
+ */
+@Controller
+public abstract class AbstractAppointmentController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject Config config;
+
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  HttpServletRequest request;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response form(@Context UriInfo here, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(
+        200, "form", caller, form(caller, new FormData(here.getQueryParameters())), List.of());
+  }
+
+  @POST
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    AppointmentForm form = form(caller, formData);
+    if (formData.is("stage", "find")) {
+      return show(200, "form", caller, form, List.of());
+    }
+    List<FieldError> wrong = form.errors();
+    FormStage stage = FormStage.of(formData, wrong);
+    if (stage == FormStage.FORM) {
+      return show(wrong.isEmpty() ? 200 : 422, "form", caller, form, wrong);
+    }
+    if (formData.is("stage", "declare") && form.needsDeclarations()) {
+      return show(200, "declare", caller, form, List.of());
+    }
+    List<FieldError> undeclared = form.validateDeclarations();
+    if (!undeclared.isEmpty()) {
+      return show(422, "declare", caller, form, undeclared);
+    }
+    return stage == FormStage.SEND
+        ? appoint(caller, form)
+        : show(200, "check", caller, form, List.of());
+  }
+
+  private Response appoint(Caller caller, AppointmentForm form) {
+    boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    return OutcomePage.of(
+        casework.people().execute(caller.who(), form.command(handsOver), form.terms()),
+        done -> done(done, form, caller),
+        (status, reasons) ->
+            show(
+                status,
+                form.concernsDeclarations(reasons) ? "declare" : "form",
+                caller,
+                form,
+                reasons.stream().map(form::errors).toList()));
+  }
+
+  private Response done(PeopleView now, AppointmentForm form, Caller caller) {
+    return form.invites()
+        ? PendingInvitationController.invitationResponse(now, caller, pages, request)
+        : PageResponses.redirectTo(
+            PeopleUrls.person(caller, form.person()), FlashMessage.APPOINTED);
+  }
+
+  private Response show(
+      int status, String stage, Caller caller, AppointmentForm form, List<FieldError> wrong) {
+    return pages.show(
+        status,
+        "people/"
+            + (form.invites() && stage.equals("form") ? "invite" : "appoint-" + stage)
+            + ".vm",
+        PeopleUrls.subpage(caller, form.invites() ? "Invite a person" : "Appoint a person")
+            .failing(!wrong.isEmpty()),
+        form.page(wrong));
+  }
+
+  private AppointmentForm form(Caller caller, FormData formData) {
+    PeopleView view =
+        casework
+            .people()
+            .view(caller.who(), Optional.empty())
+            .filter(PeopleView::manages)
+            .orElseThrow(NotFoundException::new);
+    return form(view, caller, formData).orElseThrow(NotFoundException::new);
+  }
+
+  /** Builds the form for the appointee, or returns empty if it names no known person. */
+  abstract Optional<AppointmentForm> form(PeopleView view, Caller caller, FormData formData);
+}

@@ -1,0 +1,303 @@
+package org.candour.web.people;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.body.appointment.Holding;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.CommandOptions;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.form.Field;
+import org.candour.framework.Framework;
+import org.candour.journal.EntryBasis;
+import org.candour.rule.Reason;
+import org.candour.rule.Sentence;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormAnswers;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question;
+import org.candour.web.form.Question.Parts;
+import org.candour.web.form.Question.Pick;
+import org.candour.wording.FrameworkNames;
+
+/** The form that appoints one person, and invites them if they are new. */
+record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData said) {
+  /** The placeholder id of a person who is not yet known to the partnership. */
+  static final PersonId NEWCOMER = InvitedPerson.provisionalId("now");
+
+  private static final String WHAT = "what";
+
+  /** The field that selects one of several matching roles. */
+  private static final String WHICH = "which";
+
+  private static final String AGENCY = "agency";
+  private static final String FROM = "from";
+  private static final String UNTIL = "until";
+  private static final String MADE = "happened";
+  private static final String ASK = "ask-";
+
+  private Framework framework() {
+    return caller.framework();
+  }
+
+  private AppointmentOptions choices() {
+    return new AppointmentOptions(framework());
+  }
+
+  boolean invites() {
+    return person.equals(NEWCOMER);
+  }
+
+  private InviteeFields newcomer() {
+    return new InviteeFields(said);
+  }
+
+  private String name() {
+    return invites() ? newcomer().name() : new AppointmentFormatter(view).name(person);
+  }
+
+  /** Returns the roles that match the search text. */
+  private List<Pick> matchingRoles() {
+    return choices().search(said.text(WHAT)).stream()
+        .map(pick -> new Pick(pick.value(), pick.label(), said.is(WHICH, pick.value())))
+        .toList();
+  }
+
+  /** Returns the value of the selected role; empty until one is identified. */
+  private String selectedRole() {
+    List<Pick> found = matchingRoles();
+    return found.stream()
+        .filter(pick -> found.size() == 1 || pick.picked())
+        .map(Pick::value)
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Returns the chosen agency, or else the agency of the post or seat. */
+  private String agency() {
+    String chosen = said.text(AGENCY);
+    return chosen.isEmpty() ? choices().owner(selectedRole()).orElse("") : chosen;
+  }
+
+  private Optional<Holding> holding() {
+    return choices().holding(selectedRole(), agency());
+  }
+
+  private Optional<LocalDate> day(String name) {
+    return DateInput.read(name, said).when().map(w -> w.day());
+  }
+
+  /** Returns the declarations required of a holder of the role. */
+  private List<Field> requiredDeclarations() {
+    Set<String> ids = holding().map(framework()::requiredDeclarations).orElse(Set.of());
+    return framework().appointmentAsks().values().stream()
+        .filter(f -> ids.contains(f.id()))
+        .toList();
+  }
+
+  /** Returns who makes this appointment, if it is neither the caller nor the business unit. */
+  private Optional<String> madeBy() {
+    Set<String> by = holding().map(framework()::appointers).orElse(Set.of());
+    Set<String> callerPosts =
+        view.roster()
+            .appointments()
+            .at(view.now())
+            .postsOf(caller.who().person(), LondonTime.dayOf(view.now()));
+    return by.isEmpty() || by.stream().anyMatch(callerPosts::contains)
+        ? Optional.empty()
+        : Optional.of(Sentence.or(by.stream().map(framework().register()::postName).toList()));
+  }
+
+  /** Whether a declarations stage is needed before the preview. */
+  boolean needsDeclarations() {
+    return !requiredDeclarations().isEmpty() || madeBy().isPresent();
+  }
+
+  AppointmentPage page(List<FieldError> wrong) {
+    boolean why = wrong.stream().anyMatch(FieldError::yields);
+    return new AppointmentPage(
+        name(),
+        person.value(),
+        invites(),
+        newcomer().address(),
+        newcomer().telephone(),
+        PeopleUrls.people(caller) + (invites() ? "/invite" : "/appoint"),
+        invites() ? PeopleUrls.people(caller) : PeopleUrls.person(caller, person),
+        said.text(WHAT),
+        matchingRoles(),
+        choices().all(),
+        choices().agencies(said.text(AGENCY)),
+        Parts.of(FROM, said),
+        Parts.of(UNTIL, said),
+        requiredDeclarations().stream().map(f -> question(f, wrong)).toList(),
+        madeBy().orElse(""),
+        lines(),
+        said.carried(),
+        CommandOptionFields.of(said, why, "", wrong),
+        ErrorSummary.of(wrong));
+  }
+
+  private Question question(Field field, List<FieldError> wrong) {
+    return Question.of(ASK + field.id(), field, Optional.empty(), false, said, wrong).asRequired();
+  }
+
+  private List<AnswerLine> lines() {
+    List<AnswerLine> lines = new ArrayList<>();
+    lines.add(new AnswerLine("Person", name()));
+    if (invites()) {
+      lines.addAll(newcomer().lines());
+    }
+    lines.add(
+        new AnswerLine(
+            "To hold", holding().map(h -> FrameworkNames.holding(framework(), h)).orElse("")));
+    lines.add(new AnswerLine("Acts for", framework().register().agencyName(agency())));
+    lines.add(new AnswerLine("First day", day(FROM).map(LondonTime::format).orElse("")));
+    lines.add(new AnswerLine("Last day", day(UNTIL).map(LondonTime::format).orElse("Not set")));
+    lines.addAll(AnswerLine.of(requiredDeclarations(), answers().values()));
+    madeBy()
+        .ifPresent(
+            by ->
+                lines.add(
+                    new AnswerLine(
+                        "Made by " + by, day(MADE).map(LondonTime::format).orElse("Not said"))));
+    if (!said.text("why").isEmpty()) {
+      lines.add(new AnswerLine("Reason", said.text("why")));
+    }
+    return lines;
+  }
+
+  private FormAnswers answers() {
+    return FormAnswers.read(ASK, requiredDeclarations(), said);
+  }
+
+  /** Validates the role, the agency, the dates and any new person's details. */
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>();
+    if (invites()) {
+      wrong.addAll(newcomer().validate());
+    }
+    if (selectedRole().isEmpty()) {
+      wrong.add(missingRoleError());
+    } else if (agency().isEmpty()) {
+      wrong.add(FieldError.input(AGENCY, "Choose the organisation they act for"));
+    }
+    validateDate(FROM, "The first day ", wrong);
+    validateDate(UNTIL, "The last day ", wrong);
+    if (FieldError.messageFor(FROM, wrong).isEmpty() && day(FROM).isEmpty()) {
+      wrong.add(FieldError.input(FROM, "Enter the first day"));
+    }
+    return wrong;
+  }
+
+  private FieldError missingRoleError() {
+    String typed = said.text(WHAT);
+    int found = matchingRoles().size();
+    if (typed.isEmpty()) {
+      return FieldError.input(WHAT, "Enter what they are to hold");
+    }
+    return found == 0
+        ? FieldError.input(WHAT, "Nothing here is called “" + typed + "”. Try another word")
+        : FieldError.input(WHICH, "Choose which of these " + found + " they are to hold");
+  }
+
+  /** Validates the declarations. */
+  List<FieldError> validateDeclarations() {
+    List<FieldError> wrong = new ArrayList<>(answers().wrong());
+    requiredDeclarations().stream()
+        .filter(f -> !answers().values().containsKey(f.id()))
+        .filter(f -> FieldError.messageFor(ASK + f.id(), wrong).isEmpty())
+        .forEach(f -> wrong.add(FieldError.input(ASK + f.id(), "Answer “" + f.label() + "”")));
+    if (madeBy().isPresent()) {
+      validateDate(MADE, "The day it was made ", wrong);
+      if (FieldError.messageFor(MADE, wrong).isEmpty() && day(MADE).isEmpty()) {
+        wrong.add(FieldError.input(MADE, "Enter the day on which it was made"));
+      }
+    }
+    return wrong;
+  }
+
+  private void validateDate(String name, String called, List<FieldError> wrong) {
+    DateInput.read(name, said)
+        .wrong()
+        .ifPresent(w -> wrong.add(FieldError.input(name, called + w)));
+  }
+
+  /** Maps a refusal reason from the engine to the field it concerns. */
+  FieldError errors(Reason reason) {
+    String field = reason.field().orElse("");
+    String control =
+        switch (field) {
+          case "post", "seat", "body" -> WHAT;
+          case AGENCY, FROM, UNTIL, MADE -> field;
+          case InviteeFields.NAME, InviteeFields.ADDRESS, InviteeFields.TELEPHONE ->
+              invites() ? field : "";
+          default ->
+              requiredDeclarations().stream().anyMatch(f -> f.id().equals(field))
+                  ? ASK + field
+                  : "";
+        };
+    return FieldError.of(reason, control);
+  }
+
+  /** Whether all the reasons concern the declarations, so that their page should be shown again. */
+  boolean concernsDeclarations(List<Reason> reasons) {
+    return reasons.stream()
+        .map(this::errors)
+        .allMatch(w -> w.control().startsWith(ASK) || w.control().equals(MADE));
+  }
+
+  /**
+   * Builds the command.
+   *
+   * @param handsOver whether the inviter is given the link because no email is sent
+   */
+  Command.OnPeople command(boolean handsOver) {
+    return invites() ? invite(handsOver) : appoint();
+  }
+
+  private Command.InvitePerson invite(boolean handsOver) {
+    return new Command.InvitePerson(
+        newcomer().name(),
+        newcomer().address(),
+        Optional.of(newcomer().telephone()).filter(number -> !number.isEmpty()),
+        agency(),
+        holding().orElseThrow(),
+        day(FROM).orElseThrow(),
+        day(UNTIL),
+        answers().values(),
+        handsOver);
+  }
+
+  private Command.Appoint appoint() {
+    return new Command.Appoint(
+        person,
+        agency(),
+        holding().orElseThrow(),
+        day(FROM).orElseThrow(),
+        day(UNTIL),
+        answers().values());
+  }
+
+  /** Returns the command options. An appointment made by another party is recorded as a report. */
+  CommandOptions terms() {
+    CommandOptions plain = CommandOptionFields.options(said);
+    return madeBy().isEmpty()
+        ? plain
+        : new CommandOptions(
+            EntryBasis.REPORT,
+            DateInput.read(MADE, said).when(),
+            plain.why(),
+            Optional.empty(),
+            plain.key());
+  }
+}

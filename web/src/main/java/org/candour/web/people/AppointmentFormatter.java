@@ -1,0 +1,95 @@
+package org.candour.web.people;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.body.appointment.Appointment;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+import org.candour.wording.FrameworkNames;
+
+/** Formats appointments and classifies them as current, future or past. */
+record AppointmentFormatter(PeopleView view) {
+  /** When an appointment is held, relative to the time of the page. */
+  enum Time {
+    NOW,
+    LATER,
+    EARLIER
+  }
+
+  Time of(Appointment appointment) {
+    if (InvitedPerson.isProvisional(appointment.person())
+        || appointment.from().isAfter(LondonTime.dayOf(view.now()))) {
+      return Time.LATER;
+    }
+    return appointment.isActiveAt(view.now()) ? Time.NOW : Time.EARLIER;
+  }
+
+  String role(AppointmentStatus held) {
+    return FrameworkNames.holding(view.framework(), held.appointment().holding());
+  }
+
+  String agency(AppointmentStatus held) {
+    return view.framework().register().agencyName(held.appointment().agency());
+  }
+
+  /** Formats the period, as in "Since 1 April 2026, until 31 March 2028". */
+  String period(Appointment appointment) {
+    String from = LondonTime.format(appointment.from());
+    Optional<String> until = appointment.until().map(LondonTime::format);
+    String at = appointment.left().map(LondonTime::format).map(t -> ", ended " + t).orElse("");
+    return switch (of(appointment)) {
+      case NOW -> "Since " + from + until.map(u -> ", until " + u).orElse("");
+      case LATER -> "From " + from + until.map(u -> " until " + u).orElse("");
+      case EARLIER -> from + " to " + until.orElse("") + at;
+    };
+  }
+
+  List<AppointmentStatus> of(PersonId person) {
+    return view.roster().held().stream()
+        .filter(h -> !h.withdrawn() && h.appointment().person().equals(person))
+        .toList();
+  }
+
+  String name(PersonId person) {
+    return view.names().getOrDefault(person.value(), person.value());
+  }
+
+  /** Finds a known person by id, including by the id that they had as an invitee. */
+  Optional<PersonId> person(String id) {
+    return PersonId.of(id)
+        .map(view.roster()::resolve)
+        .filter(person -> view.roster().people().contains(person));
+  }
+
+  /** Describes a person's pending invitation, if they have one. */
+  Optional<PendingInvitationRow> pendingInvitation(PersonId person, Caller caller) {
+    return view.roster()
+        .invitation(person)
+        .filter(InvitedPerson::isPending)
+        .map(
+            invitedPerson ->
+                new PendingInvitationRow(
+                    person.value(),
+                    name(person),
+                    PeopleUrls.person(caller, person),
+                    "Invited on "
+                        + LondonTime.format(LondonTime.dayOf(invitedPerson.since()))
+                        + ", not yet accepted.",
+                    view.now().isBefore(invitedPerson.until())
+                        ? "The link works until "
+                            + LondonTime.format(LondonTime.dayOf(invitedPerson.until()))
+                            + "."
+                        : "The link ended on "
+                            + LondonTime.format(LondonTime.dayOf(invitedPerson.until()))
+                            + ". Send it again, or withdraw it.",
+                    of(person).stream().map(this::offered).toList()));
+  }
+
+  private String offered(AppointmentStatus held) {
+    return role(held) + ", from " + LondonTime.format(held.appointment().from());
+  }
+}

@@ -1,0 +1,88 @@
+package org.candour.web.people;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+
+/** Edits a person's contact details, for the person themself and for users who manage people. */
+@Path("p/{partnership}/people/reach")
+@Controller
+@RequestScoped
+public class ContactDetailsController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response form(@Context UriInfo here, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, caller, form(caller, new FormData(here.getQueryParameters())), List.of());
+  }
+
+  @POST
+  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    ContactDetailsForm form = form(caller, formData);
+    List<FieldError> wrong = form.errors();
+    return wrong.isEmpty()
+        ? OutcomePage.of(
+            casework
+                .people()
+                .execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
+            done ->
+                PageResponses.redirectTo(
+                    PeopleUrls.person(caller, form.person()), FlashMessage.RECORDED),
+            (status, reasons) ->
+                show(
+                    status,
+                    caller,
+                    form,
+                    reasons.stream().map(ContactDetailsForm::errors).toList()))
+        : show(422, caller, form, wrong);
+  }
+
+  private Response show(
+      int status, Caller caller, ContactDetailsForm form, List<FieldError> wrong) {
+    return pages.show(
+        status,
+        "people/reach.vm",
+        PeopleUrls.subpage(caller, "How to reach a person").failing(!wrong.isEmpty()),
+        form.page(wrong));
+  }
+
+  private ContactDetailsForm form(Caller caller, FormData formData) {
+    PeopleView view =
+        casework.people().view(caller.who(), Optional.empty()).orElseThrow(NotFoundException::new);
+    return new AppointmentFormatter(view)
+        .person(formData.text("who"))
+        .filter(person -> view.manages() || person.equals(caller.who().person()))
+        .map(person -> new ContactDetailsForm(person, view, caller, formData))
+        .orElseThrow(NotFoundException::new);
+  }
+}

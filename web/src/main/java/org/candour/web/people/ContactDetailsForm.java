@@ -1,0 +1,137 @@
+package org.candour.web.people;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.CoverPeriod;
+import org.candour.casework.command.Command;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.engine.people.ContactDetails;
+import org.candour.journal.JournalEvent.HowToReach;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question.Parts;
+import org.candour.web.form.Question.Pick;
+import org.candour.wording.NameComparator;
+
+/** The form for a person's telephone number and who covers for them. */
+record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormData said) {
+  private static final String TELEPHONE = "telephone";
+  private static final String BY = "by";
+  private static final String FROM = "from";
+  private static final String UNTIL = "until";
+
+  /** Whether the form has been submitted. Until then it shows the stored values. */
+  private boolean isSubmitted() {
+    return said.fields().containsKey(TELEPHONE);
+  }
+
+  private ContactDetails stored() {
+    return view.roster().contactDetails(person);
+  }
+
+  /** Returns the stored cover arrangement, unless it has ended. */
+  private Optional<CoverPeriod> currentCover() {
+    return stored()
+        .cover()
+        .filter(coverPeriod -> !coverPeriod.until().isBefore(LondonTime.dayOf(view.now())));
+  }
+
+  ContactDetailsPage page(List<FieldError> wrong) {
+    String by =
+        isSubmitted()
+            ? said.text(BY)
+            : currentCover().map(coverPeriod -> coverPeriod.by().value()).orElse("");
+    return new ContactDetailsPage(
+        new AppointmentFormatter(view).name(person),
+        person.equals(caller.who().person()),
+        person.value(),
+        PeopleUrls.people(caller) + "/reach",
+        PeopleUrls.person(caller, person),
+        isSubmitted() ? said.text(TELEPHONE) : stored().telephone().orElse(""),
+        others(by),
+        days(FROM, currentCover().map(CoverPeriod::from)),
+        days(UNTIL, currentCover().map(CoverPeriod::until)),
+        ErrorSummary.of(wrong));
+  }
+
+  private Parts days(String name, Optional<LocalDate> before) {
+    return isSubmitted() || before.isEmpty()
+        ? Parts.of(name, said)
+        : new Parts(
+            Integer.toString(before.get().getDayOfMonth()),
+            Integer.toString(before.get().getMonthValue()),
+            Integer.toString(before.get().getYear()),
+            "");
+  }
+
+  /** Returns the other people who hold an appointment today. */
+  private List<Pick> others(String picked) {
+    return view.roster()
+        .appointments()
+        .at(view.now())
+        .on(LondonTime.dayOf(view.now()))
+        .map(Appointment::person)
+        .distinct()
+        .filter(other -> !other.equals(person))
+        .map(
+            other ->
+                new Pick(
+                    other.value(),
+                    new AppointmentFormatter(view).name(other),
+                    other.value().equals(picked)))
+        .sorted(Comparator.comparing(Pick::label, NameComparator.UK))
+        .toList();
+  }
+
+  private Optional<LocalDate> day(String name) {
+    return DateInput.read(name, said).when().map(when -> when.day());
+  }
+
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>();
+    if (!said.text(BY).isEmpty()) {
+      validateDate(FROM, "The first day ", "Enter from when they cover", wrong);
+      validateDate(UNTIL, "The last day ", "Enter until when they cover", wrong);
+    }
+    return wrong;
+  }
+
+  private void validateDate(String name, String called, String missing, List<FieldError> wrong) {
+    DateInput day = DateInput.read(name, said);
+    day.wrong().ifPresent(w -> wrong.add(FieldError.input(name, called + w)));
+    if (day.when().isEmpty() && day.wrong().isEmpty()) {
+      wrong.add(FieldError.input(name, missing));
+    }
+  }
+
+  /** Maps a refusal reason from the engine to the field it concerns. */
+  static FieldError errors(Reason reason) {
+    return FieldError.of(
+        reason,
+        switch (reason.field().orElse("")) {
+          case HowToReach.TELEPHONE -> TELEPHONE;
+          case HowToReach.COVERED_BY -> BY;
+          case HowToReach.COVERED_FROM -> FROM;
+          case HowToReach.COVERED_UNTIL -> UNTIL;
+          default -> "";
+        });
+  }
+
+  Command.SayHowToReach command() {
+    return new Command.SayHowToReach(
+        person,
+        Optional.of(said.text(TELEPHONE)).filter(number -> !number.isEmpty()),
+        said.person(BY)
+            .map(by -> new CoverPeriod(by, day(FROM).orElseThrow(), day(UNTIL).orElseThrow())));
+  }
+}

@@ -1,0 +1,115 @@
+package org.candour.web.people;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.FormStage;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
+
+/** Ends an appointment, immediately or on a given date. */
+@Path("p/{partnership}/people/end/{appointment: [0-9a-z]{1,26}}")
+@Controller
+@RequestScoped
+public class EndAppointmentController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("appointment")
+  String appointment = "";
+
+  @GET
+  public Response form(@Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, FormStage.FORM, caller, form(caller, FormData.empty()), List.of());
+  }
+
+  @POST
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    EndAppointmentForm form = form(caller, formData);
+    List<FieldError> wrong = form.errors();
+    FormStage stage = FormStage.of(formData, wrong);
+    if (stage != FormStage.SEND) {
+      return show(wrong.isEmpty() ? 200 : 422, stage, caller, form, wrong);
+    }
+    return OutcomePage.of(
+        casework
+            .people()
+            .execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                form.held().appointment().person().equals(caller.who().person())
+                    ? "/"
+                    : PeopleUrls.person(caller, form.held().appointment().person())
+                        + "&ended="
+                        + Urls.encode(appointment),
+                FlashMessage.ENDED),
+        (status, reasons) ->
+            show(
+                status, FormStage.FORM, caller, form, reasons.stream().map(form::errors).toList()));
+  }
+
+  private Response show(
+      int status, FormStage stage, Caller caller, EndAppointmentForm form, List<FieldError> wrong) {
+    return pages.show(
+        status,
+        "people/end-" + stage.template() + ".vm",
+        PeopleUrls.subpage(caller, "End an appointment").failing(!wrong.isEmpty()),
+        form.page(
+            stage == FormStage.CHECK ? uncoveredWork(caller, form) : UncoveredWorkSection.none(),
+            wrong));
+  }
+
+  private UncoveredWorkSection uncoveredWork(Caller caller, EndAppointmentForm form) {
+    return UncoveredWorkSection.of(
+        casework
+            .lists()
+            .leftVacantBy(caller.who(), form.held().appointment(), form.firstVacantDay()),
+        caller);
+  }
+
+  private EndAppointmentForm form(Caller caller, FormData formData) {
+    PeopleView view =
+        casework
+            .people()
+            .view(caller.who(), Optional.empty())
+            .filter(PeopleView::manages)
+            .orElseThrow(NotFoundException::new);
+    return view.roster()
+        .appointment(appointment)
+        .filter(h -> !h.withdrawn())
+        .map(held -> new EndAppointmentForm(held, view, caller, formData))
+        .orElseThrow(NotFoundException::new);
+  }
+}

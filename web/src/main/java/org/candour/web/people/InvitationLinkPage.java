@@ -1,0 +1,27 @@
+package org.candour.web.people;
+
+import jakarta.servlet.http.HttpServletRequest;
+import org.candour.casework.secret.IssuedInvitationLink;
+import org.candour.edge.PublicUrl;
+import org.candour.time.LondonTime;
+
+/**
+ * An invitation link for the inviter to pass on. It is shown only in the response to the form that
+ * created it, because only its hash is stored.
+ *
+ * @param name the invitee's name
+ * @param until the expiry date, formatted
+ */
+public record InvitationLinkPage(String name, String address, String until) {
+  /** Builds the absolute URL from the configured public URL, or else from the request's origin. */
+  public static InvitationLinkPage of(IssuedInvitationLink link, HttpServletRequest request) {
+    String asked = request.getRequestURL().toString();
+    String here =
+        PublicUrl.fromConfig()
+            .resolve(link.path())
+            .map(Object::toString)
+            .orElseGet(() -> asked.replaceFirst("(://[^/]*)/.*", "$1") + link.path());
+    return new InvitationLinkPage(
+        link.name(), here, LondonTime.format(LondonTime.dayOf(link.until())));
+  }
+}

@@ -1,0 +1,50 @@
+package org.candour.web.people;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.engine.people.WorkEmailValidator;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/** The form fields that describe the person to invite. */
+record InviteeFields(FormData said) {
+  static final String NAME = "name";
+  static final String ADDRESS = "address";
+  static final String TELEPHONE = "telephone";
+
+  String name() {
+    return said.text(NAME);
+  }
+
+  /** Returns the email address, without any display name pasted from an email client. */
+  String address() {
+    return WorkEmailValidator.extract(said.text(ADDRESS));
+  }
+
+  String telephone() {
+    return said.text(TELEPHONE);
+  }
+
+  List<FieldError> validate() {
+    List<FieldError> wrong = new ArrayList<>();
+    if (address().isEmpty()) {
+      wrong.add(FieldError.input(ADDRESS, "Enter their work email address"));
+    } else if (!WorkEmailValidator.isValid(address())) {
+      wrong.add(FieldError.input(ADDRESS, WorkEmailValidator.WRONG.replaceFirst("\\.$", "")));
+    }
+    if (name().isEmpty()) {
+      wrong.add(FieldError.input(NAME, "Enter their name"));
+    }
+    return wrong;
+  }
+
+  List<AnswerLine> lines() {
+    List<AnswerLine> lines = new ArrayList<>();
+    lines.add(new AnswerLine("Work email address", address()));
+    if (!telephone().isEmpty()) {
+      lines.add(new AnswerLine("Telephone", telephone()));
+    }
+    return lines;
+  }
+}

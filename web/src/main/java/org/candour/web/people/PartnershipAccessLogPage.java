@@ -1,0 +1,21 @@
+package org.candour.web.people;
+
+import java.util.List;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.casework.request.ListRows;
+import org.candour.web.cases.CaseAccessLogPage;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.Pager;
+
+/** View model of the access log for partnership data outside any case. */
+public record PartnershipAccessLogPage(
+    List<Link> tabs, List<CaseAccessLogPage.Row> rows, Pager pager) {
+  static PartnershipAccessLogPage of(
+      ListRows.Page<ListRows.AccessLogRow> page, PeopleView view, Caller caller) {
+    return new PartnershipAccessLogPage(
+        PeopleUrls.tabs(caller, view, PeopleUrls.ACCESS_LOG),
+        CaseAccessLogPage.rows(page),
+        Pager.of(page, PeopleUrls.people(caller) + PeopleUrls.ACCESS_LOG + "?page="));
+  }
+}

@@ -1,0 +1,136 @@
+package org.candour.web.people;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.tenancy.PersonId;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * Handles the invitation buttons on the People page: send again, withdraw, and confirm or decline
+ * an account.
+ */
+@Path("p/{partnership}/people/invited")
+@Controller
+@RequestScoped
+public class PendingInvitationController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject Config config;
+
+  /**
+   * Redirects a GET, as after an expired session, to the people page, which lists the invitations.
+   */
+  @GET
+  public Response people(
+      @PathParam("partnership") String partnership, @Context SecurityContext security) {
+    return PageResponses.redirectTo(
+        PeopleUrls.people(callers.requireCaller(partnership, security)));
+  }
+
+  @POST
+  public Response send(
+      @PathParam("partnership") String partnership,
+      MultivaluedMap<String, String> sent,
+      @Context HttpServletRequest request,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    Command.OnPeople command = command(formData);
+    return OutcomePage.of(
+        casework.people().execute(caller.who(), command, CommandOptionFields.options(formData)),
+        now -> completed(now, message(command), caller, pages, request),
+        (status, reasons) ->
+            pages.show(
+                status,
+                "people/people.vm",
+                PeopleUrls.page(caller, "People").failing(true),
+                PeoplePage.of(
+                        casework
+                            .people()
+                            .view(caller.who(), Optional.empty())
+                            .orElseThrow(NotFoundException::new),
+                        UncoveredWorkSection.none(),
+                        caller)
+                    .withErrors(reasons.stream().map(r -> FieldError.of(r, "")).toList())));
+  }
+
+  private Command.OnPeople command(FormData form) {
+    boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    return switch (form.text("do")) {
+      case "confirm" -> new Command.ConfirmAccount(accountRequest(form));
+      case "decline" -> new Command.DeclineAccount(accountRequest(form), handsOver);
+      case "withdraw" -> new Command.WithdrawInvitation(invitee(form));
+      default -> new Command.InviteAgain(invitee(form), handsOver);
+    };
+  }
+
+  private static PersonId invitee(FormData form) {
+    return form.person("who").orElseThrow(NotFoundException::new);
+  }
+
+  private static long accountRequest(FormData form) {
+    try {
+      return Long.parseLong(form.text("request"));
+    } catch (NumberFormatException notANumber) {
+      throw new NotFoundException();
+    }
+  }
+
+  private static FlashMessage message(Command.OnPeople command) {
+    if (command instanceof Command.ConfirmAccount) {
+      return FlashMessage.ACCOUNT_CONFIRMED;
+    }
+    if (command instanceof Command.DeclineAccount) {
+      return FlashMessage.ACCOUNT_DECLINED;
+    }
+    return command instanceof Command.WithdrawInvitation
+        ? FlashMessage.INVITATION_WITHDRAWN
+        : FlashMessage.INVITATION_SENT;
+  }
+
+  /** Responds to a successful invitation, showing the link if it is not sent by email. */
+  static Response invitationResponse(
+      PeopleView now, Caller caller, PageResponses pages, HttpServletRequest request) {
+    return completed(now, FlashMessage.INVITATION_SENT, caller, pages, request);
+  }
+
+  private static Response completed(
+      PeopleView now,
+      FlashMessage message,
+      Caller caller,
+      PageResponses pages,
+      HttpServletRequest request) {
+    return now.link()
+        .map(
+            link ->
+                pages.show(
+                    "people/link.vm",
+                    PeopleUrls.subpage(caller, "A link for " + link.name()),
+                    InvitationLinkPage.of(link, request)))
+        .orElseGet(() -> PageResponses.redirectTo(PeopleUrls.people(caller), message));
+  }
+}

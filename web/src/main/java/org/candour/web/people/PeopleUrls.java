@@ -1,0 +1,89 @@
+package org.candour.web.people;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.tenancy.PersonId;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.MenuSection;
+import org.candour.web.shared.Page;
+import org.candour.web.shared.Urls;
+
+/** URLs and page layouts of the people pages. */
+final class PeopleUrls {
+  /** The path, below the people page, of the access log for data outside any case. */
+  static final String ACCESS_LOG = "/readings";
+
+  private PeopleUrls() {}
+
+  static String people(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "people");
+  }
+
+  /**
+   * Returns a person's URL. The id is a query parameter, because a sign-in identifier may contain
+   * any character.
+   */
+  static String person(Caller caller, PersonId person) {
+    return people(caller) + "/person?who=" + Urls.encode(person.value());
+  }
+
+  static String appoint(Caller caller, PersonId person) {
+    return people(caller) + "/appoint?who=" + Urls.encode(person.value());
+  }
+
+  static String name(Caller caller, PersonId person) {
+    return people(caller) + "/name?who=" + Urls.encode(person.value());
+  }
+
+  static String contactDetails(Caller caller, PersonId person) {
+    return people(caller) + "/reach?who=" + Urls.encode(person.value());
+  }
+
+  static String retention(Caller caller, PersonId person) {
+    return people(caller) + "/retention?who=" + Urls.encode(person.value());
+  }
+
+  static String end(Caller caller, String appointment) {
+    return people(caller) + Urls.of("end", appointment);
+  }
+
+  static String withdraw(Caller caller, long place) {
+    return people(caller) + Urls.of("withdraw", Long.toString(place));
+  }
+
+  static String erase(Caller caller, long place) {
+    return people(caller) + Urls.of("erase", Long.toString(place));
+  }
+
+  static Page page(Caller caller, String title) {
+    return Page.of(caller, MenuSection.PEOPLE, title);
+  }
+
+  static Page subpage(Caller caller, String title) {
+    return page(caller, title).withBreadcrumbs(Link.to("People", people(caller)));
+  }
+
+  /** Returns the tabs, with the given one active. */
+  static List<Link> tabs(Caller caller, PeopleView view, String activeTab) {
+    List<Link> tabs = new ArrayList<>();
+    tabs.add(tab(caller, "People", "", activeTab));
+    tabs.add(tab(caller, "Seats", "/seats", activeTab));
+    tabs.add(Link.to("Closed days", Urls.of("p", caller.who().partnership().value(), "calendar")));
+    if (view.audits()) {
+      tabs.add(tab(caller, "History", "/history", activeTab));
+    }
+    if (caller.maySeeAccessLog()) {
+      tabs.add(tab(caller, "Who has read", ACCESS_LOG, activeTab));
+      tabs.add(
+          Link.to(
+              "What was refused", Urls.of("p", caller.who().partnership().value(), "refusals")));
+    }
+    return tabs;
+  }
+
+  private static Link tab(Caller caller, String text, String path, String open) {
+    return new Link(text, people(caller) + path, path.equals(open));
+  }
+}

@@ -1,0 +1,93 @@
+package org.candour.web.people;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.FormStage;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.look.HasPreview;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+
+/** Adds or renames a person. */
+@Path("p/{partnership}/people/name")
+@Controller
+@RequestScoped
+public class PersonNameController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response form(@Context UriInfo here, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, FormStage.FORM, caller, new FormData(here.getQueryParameters()), List.of());
+  }
+
+  @POST
+  @HasPreview
+  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    PersonNameForm form = form(caller, formData);
+    List<FieldError> wrong = form.errors();
+    FormStage stage = FormStage.of(formData, wrong);
+    if (stage != FormStage.SEND) {
+      return show(wrong.isEmpty() ? 200 : 422, stage, caller, formData, wrong);
+    }
+    return OutcomePage.of(
+        casework
+            .people()
+            .execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(PeopleUrls.person(caller, form.person()), FlashMessage.NAMED),
+        (status, reasons) ->
+            show(
+                status,
+                FormStage.FORM,
+                caller,
+                formData,
+                reasons.stream().map(PersonNameForm::errors).toList()));
+  }
+
+  private Response show(
+      int status, FormStage stage, Caller caller, FormData formData, List<FieldError> wrong) {
+    return pages.show(
+        status,
+        "people/name-" + stage.template() + ".vm",
+        PeopleUrls.subpage(caller, "Name of a person").failing(!wrong.isEmpty()),
+        form(caller, formData).page(wrong));
+  }
+
+  private PersonNameForm form(Caller caller, FormData formData) {
+    PeopleView view =
+        casework
+            .people()
+            .view(caller.who(), Optional.empty())
+            .filter(PeopleView::manages)
+            .orElseThrow(NotFoundException::new);
+    return new PersonNameForm(view, caller, formData);
+  }
+}

@@ -1,0 +1,100 @@
+package org.candour.web.people;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.candour.casework.command.Command;
+import org.candour.casework.people.PeopleView;
+import org.candour.casework.request.Caller;
+import org.candour.engine.people.WorkEmailValidator;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/** The form that adds or renames a person. */
+record PersonNameForm(PeopleView view, Caller caller, FormData said) {
+  private static final String WHO = "who";
+  private static final String NAME = "name";
+  private static final String ADDRESS = "address";
+  private static final int MAX_ID_LENGTH = 80;
+
+  /** Returns the person, if they are already known to the partnership. */
+  Optional<PersonId> known() {
+    return new AppointmentFormatter(view).person(said.text(WHO));
+  }
+
+  PersonNamePage page(List<FieldError> wrong) {
+    Optional<PersonId> known = known();
+    boolean renaming = known.isPresent() && !said.is("adding", "yes");
+    String before = known.map(new AppointmentFormatter(view)::name).orElse("");
+    return new PersonNamePage(
+        PeopleUrls.people(caller) + "/name",
+        known
+            .filter(k -> renaming)
+            .map(k -> PeopleUrls.person(caller, k))
+            .orElse(PeopleUrls.people(caller)),
+        renaming,
+        before,
+        said.text(WHO),
+        said.text(NAME).isEmpty() && renaming ? before : said.text(NAME),
+        said.fields().containsKey(ADDRESS) ? said.text(ADDRESS) : currentEmail(),
+        FieldError.messageFor(WHO, wrong),
+        FieldError.messageFor(NAME, wrong),
+        FieldError.messageFor(ADDRESS, wrong),
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(wrong));
+  }
+
+  /** Returns the person's current email address. */
+  private String currentEmail() {
+    return known().flatMap(view.roster()::address).orElse("");
+  }
+
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>();
+    if (said.text(NAME).isEmpty()) {
+      wrong.add(FieldError.input(NAME, "Enter the person's name"));
+    }
+    if (!said.text(ADDRESS).isEmpty()
+        && !WorkEmailValidator.isValid(WorkEmailValidator.extract(said.text(ADDRESS)))) {
+      wrong.add(FieldError.input(ADDRESS, WorkEmailValidator.WRONG.replaceFirst("\\.$", "")));
+    }
+    if (said.text(WHO).isEmpty()) {
+      wrong.add(FieldError.input(WHO, "Enter what the sign-in calls them"));
+    } else if (said.text(WHO).length() > MAX_ID_LENGTH) {
+      wrong.add(
+          FieldError.input(WHO, "What the sign-in calls them must have at most 80 characters"));
+    } else if (said.is("adding", "yes") && known().isPresent()) {
+      wrong.add(
+          FieldError.input(
+              WHO,
+              "This is already known here, as "
+                  + known().map(new AppointmentFormatter(view)::name).orElse("somebody")));
+    }
+    return wrong;
+  }
+
+  /** Maps a refusal reason from the engine to the field it concerns. */
+  static FieldError errors(Reason reason) {
+    String field = reason.field().orElse("");
+    return FieldError.of(
+        reason, field.equals("person") ? WHO : List.of(NAME, ADDRESS).contains(field) ? field : "");
+  }
+
+  Command.NamePerson command() {
+    boolean none = said.text(ADDRESS).isEmpty() && currentEmail().isEmpty();
+    return new Command.NamePerson(
+        person(),
+        said.text(NAME),
+        none || !said.fields().containsKey(ADDRESS)
+            ? Optional.empty()
+            : Optional.of(said.text(ADDRESS)));
+  }
+
+  PersonId person() {
+    return new PersonId(said.text(WHO));
+  }
+}

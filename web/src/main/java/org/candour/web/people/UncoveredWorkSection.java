@@ -1,0 +1,48 @@
+package org.candour.web.people;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.casework.request.Caller;
+import org.candour.casework.request.ListRows;
+import org.candour.time.LondonTime;
+import org.candour.web.shared.Badge;
+import org.candour.web.shared.Urls;
+
+/**
+ * The seats and due work that have no one to cover them, as shown on the people pages.
+ *
+ * @param seats one sentence for each seat or post that falls vacant
+ */
+public record UncoveredWorkSection(List<String> seats, List<Row> due) {
+  /**
+   * One due task.
+   *
+   * @param where the case or body, with a full stop; empty if it is the same as the responsible
+   *     party
+   */
+  public record Row(String name, String href, String where, String owes, String day) {}
+
+  static UncoveredWorkSection of(ListRows.LeftVacant left, Caller caller) {
+    return new UncoveredWorkSection(
+        left.seats(), left.due().stream().map(row -> row(row, caller)).toList());
+  }
+
+  static UncoveredWorkSection none() {
+    return new UncoveredWorkSection(List.of(), List.of());
+  }
+
+  private static Row row(ListRows.WorkRow row, Caller caller) {
+    String base = Urls.of("p", caller.who().partnership().value());
+    return new Row(
+        row.stepName(),
+        base + (row.reference().isEmpty() ? Urls.of("work") : Urls.of("cases", row.reference())),
+        row.title().equals(row.owesName()) ? "" : row.title() + ". ",
+        row.owesName(),
+        LondonTime.format(Badge.lastDay(row.dueBefore())));
+  }
+
+  /** Whether everything is covered. */
+  public boolean isEmpty() {
+    return Stream.concat(seats.stream(), due.stream()).findAny().isEmpty();
+  }
+}

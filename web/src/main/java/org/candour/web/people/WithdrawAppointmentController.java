@@ -1,0 +1,120 @@
+package org.candour.web.people;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.UUID;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.record.PeopleHistory;
+import org.candour.casework.request.Caller;
+import org.candour.edge.MaxBodySize;
+import org.candour.form.FieldKind;
+import org.candour.form.TextInput;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.Appointed;
+import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+
+/** Withdraws an appointment entry that was made by mistake. */
+@Path("p/{partnership}/people/withdraw/{place: \\d{1,9}}")
+@Controller
+@RequestScoped
+public class WithdrawAppointmentController {
+  private static final String REASON = "reason";
+
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("place")
+  long place;
+
+  @GET
+  public Response form(@Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, caller, FormData.empty(), List.of());
+  }
+
+  @POST
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    String reason = formData.text(REASON);
+    if (reason.isEmpty() || TextInput.length(reason) > FieldKind.LONGEST_NARRATIVE) {
+      String says = reason.isEmpty() ? "Say what was wrong" : "What was wrong must be shorter";
+      return show(422, caller, formData, List.of(FieldError.input(REASON, says)));
+    }
+    return OutcomePage.of(
+        casework
+            .people()
+            .execute(
+                caller.who(),
+                new Command.WithdrawAppointment(place, reason),
+                CommandOptionFields.options(formData)),
+        done -> PageResponses.redirectTo(PeopleUrls.people(caller), FlashMessage.TAKEN_BACK),
+        (status, reasons) ->
+            show(
+                status,
+                caller,
+                formData,
+                reasons.stream().map(r -> FieldError.of(r, "")).toList()));
+  }
+
+  private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
+    PeopleHistory history =
+        casework
+            .record()
+            .ofPartnership(caller.who())
+            .filter(h -> h.people().manages())
+            .orElseThrow(NotFoundException::new);
+    return pages.show(
+        status,
+        "people/withdraw.vm",
+        PeopleUrls.subpage(caller, "Withdraw an entry").failing(!wrong.isEmpty()),
+        page(history, caller, formData, wrong));
+  }
+
+  private WithdrawAppointmentPage page(
+      PeopleHistory history, Caller caller, FormData formData, List<FieldError> wrong) {
+    JournalEntry entry =
+        history.entries().stream()
+            .filter(e -> e.place() == place)
+            .filter(e -> e.what() instanceof Appointed || e.what() instanceof AppointmentEnded)
+            .findFirst()
+            .orElseThrow(NotFoundException::new);
+    return new WithdrawAppointmentPage(
+        history.entryFormatter().title(entry),
+        "Entry " + place + ", " + entry.stamp().happened().words(),
+        entry.what() instanceof AppointmentEnded,
+        PeopleUrls.withdraw(caller, place),
+        PeopleUrls.people(caller),
+        formData.text(REASON),
+        FieldError.messageFor(REASON, wrong),
+        history.people().tag(),
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(wrong));
+  }
+}

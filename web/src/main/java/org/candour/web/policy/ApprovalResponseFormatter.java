@@ -1,0 +1,47 @@
+package org.candour.web.policy;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.criteria.Value;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.PolicyApproved;
+import org.candour.journal.JournalEvent.PolicyReturned;
+import org.candour.time.LondonTime;
+
+/** Describes the responses to a version that was sent for approval: who responded, when and why. */
+public final class ApprovalResponseFormatter {
+  private ApprovalResponseFormatter() {}
+
+  /**
+   * Returns one sentence for each response.
+   *
+   * @param names display names by person id
+   */
+  public static List<String> all(List<JournalEntry> answers, Map<String, String> names) {
+    return answers.stream().map(entry -> describe(entry, names)).toList();
+  }
+
+  private static String describe(JournalEntry entry, Map<String, String> names) {
+    String by = entry.stamp().by().person().value();
+    String did =
+        entry.what() instanceof PolicyApproved
+            ? " approved it on "
+            : entry.what() instanceof PolicyReturned
+                ? " returned it to be changed on "
+                : " withdrew it on ";
+    String says =
+        names.getOrDefault(by, by)
+            + did
+            + LondonTime.format(LondonTime.dayOf(entry.stamp().recorded()));
+    return entry.what() instanceof PolicyApproved ? says + "." : says + ": “" + reason(entry) + "”";
+  }
+
+  private static String reason(JournalEntry entry) {
+    return entry
+        .what()
+        .answers()
+        .getOrDefault(PolicyReturned.REASON, new Value.Erased())
+        .open()
+        .words();
+  }
+}

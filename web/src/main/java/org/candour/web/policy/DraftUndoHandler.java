@@ -1,0 +1,100 @@
+package org.candour.web.policy;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.function.Function;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.Outcome;
+import org.candour.casework.policy.DraftView;
+import org.candour.casework.request.Caller;
+import org.candour.rule.Reason;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.MenuSection;
+import org.candour.web.shared.Page;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
+
+/** Undoes a change to the draft, asking first if the same sections have been changed since. */
+@ApplicationScoped
+public class DraftUndoHandler {
+  @Inject Casework casework;
+  @Inject PageResponses pages;
+
+  /**
+   * Handles a form that undoes one revision.
+   *
+   * @param upTo the newest revision, if later changes are to be undone too; otherwise 0
+   * @param done builds the response after a successful undo
+   */
+  public Response undo(
+      Caller caller,
+      String draft,
+      int revision,
+      int upTo,
+      FormData formData,
+      Function<DraftView, Response> done) {
+    int before =
+        casework.drafts().draft(caller.who(), draft).map(DraftUndoHandler::newest).orElse(0);
+    Command.OnPolicy command =
+        upTo > 0
+            ? new Command.UndoUpTo(draft, revision, upTo)
+            : new Command.UndoRevision(draft, revision);
+    Outcome<DraftView> outcome =
+        casework.drafts().execute(caller.who(), command, CommandOptionFields.options(formData));
+    String home = Urls.of("p", caller.who().partnership().value(), "policy", "draft");
+    if (outcome instanceof Outcome.Changed<DraftView> since) {
+      return show(409, caller, conflictPage(caller, since.now(), revision, home));
+    }
+    return OutcomePage.of(
+        outcome,
+        now -> newest(now) == before ? show(422, caller, nothingToUndo(home)) : done.apply(now),
+        (status, reasons) -> show(status, caller, refused(reasons, home)));
+  }
+
+  private static int newest(DraftView draft) {
+    return draft.draft().revision();
+  }
+
+  private UndoPage conflictPage(Caller caller, DraftView now, int revision, String home) {
+    return UndoPage.conflict(
+        now,
+        revision,
+        caller.who().person(),
+        home,
+        number ->
+            casework
+                .drafts()
+                .text(caller.who(), now.draft().id(), number)
+                .orElseThrow(NotFoundException::new));
+  }
+
+  private static UndoPage nothingToUndo(String home) {
+    return UndoPage.refused(
+        "There is nothing to undo", List.of("The draft no longer has this change."), home);
+  }
+
+  private static UndoPage refused(List<Reason> reasons, String home) {
+    return UndoPage.refused(
+        "This could not be undone",
+        reasons.stream()
+            .map(why -> why.says() + why.remedy().map(r -> " " + r).orElse(""))
+            .toList(),
+        home);
+  }
+
+  private Response show(int status, Caller caller, UndoPage page) {
+    return pages.show(
+        status,
+        "policy/undo.vm",
+        Page.of(caller, MenuSection.POLICY, page.title())
+            .withBreadcrumbs(Link.to("Draft", page.draft())),
+        page);
+  }
+}

@@ -1,0 +1,76 @@
+package org.candour.web.policy.drafts;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.policy.DraftView;
+import org.candour.casework.policy.TemplateView;
+import org.candour.casework.policy.VersionView;
+import org.candour.casework.request.Caller;
+import org.candour.casework.store.policy.PolicyText;
+import org.candour.web.shared.Link;
+
+/** Looks up the policy texts that can be compared: the draft, every version and the templates. */
+record ComparablePolicyTexts(Casework casework, Caller caller) {
+  static final String DRAFT = "draft";
+
+  /**
+   * One comparable text.
+   *
+   * @param key its identifier in the URL: the version number, {@code draft} or the template's id
+   * @param name its name for use within a sentence
+   */
+  record Text(String key, String name, PolicyText policy) {
+    static Text of(TemplateView templateView) {
+      return new Text(
+          templateView.id(), "the template “" + templateView.name() + "”", templateView.policy());
+    }
+
+    static Optional<Text> of(VersionView versionView) {
+      return versionView
+          .policy()
+          .map(
+              policyText ->
+                  new Text(
+                      Integer.toString(versionView.version()),
+                      "version " + versionView.version(),
+                      policyText));
+    }
+  }
+
+  /** Returns the text with the given key, or empty if there is none that the caller may see. */
+  Optional<Text> of(String key) {
+    if (key.equals(DRAFT)) {
+      return open().map(draftView -> new Text(DRAFT, "the draft", draftView.policy()));
+    }
+    return key.matches("[0-9]{1,6}")
+        ? casework.versions().find(caller.who(), Integer.parseInt(key)).flatMap(Text::of)
+        : casework.templates().find(caller.who(), key).map(Text::of);
+  }
+
+  private Optional<DraftView> open() {
+    return casework.drafts().open(caller.who());
+  }
+
+  /** Returns the draft, the versions (newest first) and then the templates. */
+  List<Link> choices() {
+    List<Link> choices = new ArrayList<>();
+    open().ifPresent(draftView -> choices.add(Link.to("The draft", DRAFT)));
+    casework.versions().all(caller.who()).stream()
+        .flatMap(versionView -> Text.of(versionView).stream())
+        .forEach(text -> choices.add(Link.to("Version " + text.key(), text.key())));
+    casework
+        .templates()
+        .all(caller.who())
+        .forEach(templateView -> choices.add(choice(templateView)));
+    return List.copyOf(choices);
+  }
+
+  private static Link choice(TemplateView templateView) {
+    return Link.to(
+        (templateView.begun() ? "The template that it began with: " : "Template: ")
+            + templateView.name(),
+        templateView.id());
+  }
+}

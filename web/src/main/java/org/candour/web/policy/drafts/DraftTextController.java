@@ -1,0 +1,320 @@
+package org.candour.web.policy.drafts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.command.Outcome;
+import org.candour.casework.policy.DraftView;
+import org.candour.casework.policy.PolicyImportResult;
+import org.candour.casework.request.Caller;
+import org.candour.casework.store.policy.DraftRow;
+import org.candour.casework.store.policy.PolicyText;
+import org.candour.edge.MaxBodySize;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.policy.DraftRevisionToken;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.upload.AcceptsFileUpload;
+import org.candour.web.upload.UploadedFormFile;
+
+/** Edits the draft as YAML text: the policy, one section of it, or its examples. */
+@Path("p/{partnership}/policy/draft/text")
+@Controller
+@RequestScoped
+public class DraftTextController {
+  /** The body size limit: URL encoding can triple a text of a million characters. */
+  private static final int MAX_BODY_BYTES = 3 * 1024 * 1024 + 64 * 1024;
+
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  @RateLimited(RateLimit.POLICY)
+  public Response show(
+      @QueryParam("what") @DefaultValue(DraftTextSelector.POLICY) String what,
+      @QueryParam("part") @DefaultValue("") String part,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    DraftView draft = open(caller);
+    DraftTextSelector text = new DraftTextSelector(what, part);
+    return show(
+        200,
+        caller,
+        text,
+        draft.draft().revision(),
+        text.of(draft.policy()).orElseThrow(NotFoundException::new),
+        List.of(),
+        List.of());
+  }
+
+  /** Saves text from the form field, or from an uploaded file in any supported encoding. */
+  @POST
+  @AcceptsFileUpload
+  @MaxBodySize(MAX_BODY_BYTES)
+  @RateLimited(RateLimit.POLICY)
+  public Response save(
+      MultivaluedMap<String, String> sent,
+      @Context HttpServletRequest http,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    DraftView draft = open(caller);
+    FormData formData = new FormData(sent);
+    if (!formData.is("by", UploadedPolicyText.FIELD)) {
+      return write(caller, draft, formData, Optional.ofNullable(sent.getFirst("text")).orElse(""));
+    }
+    UploadedPolicyText file = UploadedPolicyText.of(UploadedFormFile.of(http), draft.draft());
+    DraftTextSelector what = selector(formData);
+    String now = what.of(draft.policy()).orElseThrow(NotFoundException::new);
+    if (!file.wrong().isEmpty()) {
+      return show(422, caller, what, draft.draft().revision(), now, List.of(), file.wrong());
+    }
+    if (file.revision().isPresent()) {
+      sent.putSingle("revision", Integer.toString(file.revision().get()));
+      return save(caller, draft, formData, file.text());
+    }
+    return saveInferringBase(
+        caller,
+        draft,
+        formData,
+        file.text(),
+        casework.drafts().mergeImport(caller.who(), draft, applyText(formData, file.text())));
+  }
+
+  /** Saves the text, unless an outdated text was pasted over the one that the form showed. */
+  private Response write(Caller caller, DraftView draft, FormData formData, String written) {
+    Function<PolicyText, Optional<PolicyText>> made = applyText(formData, written);
+    Optional<PolicyImportResult> old =
+        formData.is(DraftTextPage.ASKED, "yes")
+            ? Optional.empty()
+            : formData.is(DraftTextPage.KEEPS, UploadedPolicyText.FIELD)
+                ? Optional.of(casework.drafts().mergeImport(caller.who(), draft, made))
+                : casework
+                    .drafts()
+                    .mergeImport(caller.who(), draft, shownRevision(draft, formData), made);
+    return old.map(result -> saveInferringBase(caller, draft, formData, written, result))
+        .orElseGet(() -> save(caller, draft, formData, written));
+  }
+
+  private static DraftTextSelector selector(FormData formData) {
+    return new DraftTextSelector(formData.text("what"), formData.text("part"));
+  }
+
+  /** Returns a function that puts the submitted text into a policy. */
+  private static Function<PolicyText, Optional<PolicyText>> applyText(
+      FormData formData, String written) {
+    DraftTextSelector what = selector(formData);
+    return policyText ->
+        what.of(policyText)
+            .map(
+                old ->
+                    what.replaceIn(DraftTextSelector.restoreLineEndings(written, old), policyText));
+  }
+
+  /** Returns the revision that the form showed. */
+  private static int shownRevision(DraftView draft, FormData formData) {
+    return formData.text("revision").isEmpty()
+        ? draft.draft().revision()
+        : DraftRevisionToken.parse(formData.text("revision"), draft.draft());
+  }
+
+  /**
+   * Handles a text whose base revision can only be inferred from its content, so that later edits
+   * by others are not silently lost.
+   */
+  private Response saveInferringBase(
+      Caller caller, DraftView draft, FormData formData, String written, PolicyImportResult old) {
+    DraftTextSelector what = selector(formData);
+    int newest = draft.draft().revision();
+    List<MergeConflictView> lacks =
+        old.older() && !old.asks() && formData.text(DraftTextPage.KEEPS).isEmpty()
+            ? missingChanges(draft, formData, written, old)
+            : List.of();
+    if (!lacks.isEmpty()) {
+      return show(
+          409,
+          caller,
+          page(draft, caller, what, newest, written, lacks, List.of())
+              .confirmingMissingChanges(formData.is("by", UploadedPolicyText.FIELD)));
+    }
+    if (!old.asks()) {
+      return save(
+          caller,
+          formData,
+          new Submission(draft.draft(), what, newest, written, old.policy()),
+          old.older() ? FlashMessage.KEPT_BOTH : FlashMessage.DRAFTED);
+    }
+    String text = what.whole().of(old.policy()).orElse("");
+    List<MergeConflictView> undone = MergeConflictView.revertedBy(old, draft);
+    return show(
+        409,
+        caller,
+        page(draft, caller, what.whole(), newest, text, undone, List.of()).confirmingOutdated());
+  }
+
+  /**
+   * Returns the changes by others that the submitted text lacks, with the wording of both the draft
+   * and the text.
+   */
+  private List<MergeConflictView> missingChanges(
+      DraftView draft, FormData formData, String written, PolicyImportResult old) {
+    return applyText(formData, written).apply(draft.policy()).stream()
+        .flatMap(alone -> casework.versions().between(alone, old.policy()).stream())
+        .map(
+            changedSentence ->
+                new MergeConflictView(
+                    changedSentence.chapter(), changedSentence.is(), changedSentence.was()))
+        .toList();
+  }
+
+  /**
+   * A submitted edit.
+   *
+   * @param seen the revision that it was based on
+   * @param text the text as submitted
+   * @param mine the policy with the edit applied
+   */
+  private record Submission(
+      DraftRow draft, DraftTextSelector what, int seen, String text, PolicyText mine) {
+    Command.ReviseDraft command() {
+      return new Command.ReviseDraft(draft.id(), seen, mine.text(), mine.examples());
+    }
+  }
+
+  private Response save(Caller caller, DraftView draft, FormData formData, String written) {
+    DraftTextSelector what = selector(formData);
+    int seen = shownRevision(draft, formData);
+    PolicyText old =
+        casework
+            .drafts()
+            .text(caller.who(), draft.draft().id(), seen)
+            .orElseThrow(NotFoundException::new);
+    String text =
+        DraftTextSelector.restoreLineEndings(
+            written, what.of(old).orElseThrow(NotFoundException::new));
+    return save(
+        caller,
+        formData,
+        new Submission(draft.draft(), what, seen, text, what.replaceIn(text, old)),
+        FlashMessage.DRAFTED);
+  }
+
+  private Response save(Caller caller, FormData formData, Submission written, FlashMessage saved) {
+    DraftTextSelector what = written.what();
+    Outcome<DraftView> outcome =
+        casework
+            .drafts()
+            .execute(caller.who(), written.command(), CommandOptionFields.options(formData));
+    if (outcome instanceof Outcome.Changed<DraftView> changed) {
+      return show(
+          409,
+          caller,
+          what.whole(),
+          changed.now().draft().revision(),
+          what.whole().of(changed.now().policy()).orElse(""),
+          MergeConflictView.all(
+              changed.now(),
+              casework
+                  .drafts()
+                  .text(caller.who(), written.draft().id(), changed.now().draft().revision())
+                  .map(PolicyText::text)
+                  .orElse("")),
+          List.of());
+    }
+    return OutcomePage.of(
+        outcome,
+        done ->
+            DraftTextPage.defects(
+                        caller, what.examples(), done.policy().text(), done.policy().examples())
+                    .isEmpty()
+                ? PageResponses.redirectTo(PolicyUrls.draft(caller), saved)
+                : PageResponses.redirectTo(PolicyUrls.draft(caller) + "/text?what=" + what.what()),
+        (status, reasons) ->
+            show(
+                status,
+                caller,
+                what,
+                written.seen(),
+                written.text(),
+                List.of(),
+                reasons.stream().map(reason -> FieldError.of(reason, "text")).toList()));
+  }
+
+  /** Loads the draft for users who may edit it. Others get 404 and can only compare versions. */
+  private DraftView open(Caller caller) {
+    return Optional.of(caller)
+        .filter(Caller::runs)
+        .flatMap(otherCaller -> casework.drafts().open(otherCaller.who()))
+        .orElseThrow(NotFoundException::new);
+  }
+
+  private Response show(
+      int status,
+      Caller caller,
+      DraftTextSelector what,
+      int revision,
+      String text,
+      List<MergeConflictView> clashes,
+      List<FieldError> wrong) {
+    return show(status, caller, page(open(caller), caller, what, revision, text, clashes, wrong));
+  }
+
+  private static DraftTextPage page(
+      DraftView draft,
+      Caller caller,
+      DraftTextSelector what,
+      int revision,
+      String text,
+      List<MergeConflictView> clashes,
+      List<FieldError> wrong) {
+    PolicyText policy = draft.policy();
+    return DraftTextPage.of(
+        caller,
+        what,
+        DraftRevisionToken.of(draft.draft(), revision),
+        text,
+        policy.text(),
+        DraftTextSelector.parts(policy),
+        clashes,
+        wrong);
+  }
+
+  private Response show(int status, Caller caller, DraftTextPage page) {
+    boolean failing =
+        page.older()
+            || !page.wrong().isEmpty()
+            || !page.clashes().isEmpty()
+            || !page.defects().isEmpty();
+    return pages.show(
+        status,
+        "policy/drafts/text.vm",
+        PolicyUrls.belowDraft(caller, "Draft as text").failing(failing),
+        page);
+  }
+}

@@ -1,0 +1,130 @@
+package org.candour.web.policy.drafts;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.request.Caller;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.candour.config.UploadContext;
+import org.candour.config.defect.FrameworkError;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.shared.Link;
+
+/**
+ * View model of the draft's text editor.
+ *
+ * @param what whether it shows the policy or the examples
+ * @param revision the token of the revision that the form is based on
+ * @param part the path of the section shown; empty for the whole document
+ * @param parts the separately editable sections
+ * @param older whether the text is outdated and would revert the listed changes
+ * @param lacks if the text lacks changes by others that can be kept, how it was sent (field or
+ *     file); otherwise empty
+ * @param lines the text split into lines, which validation errors link to
+ */
+public record DraftTextPage(
+    String action,
+    String what,
+    String part,
+    String revision,
+    String text,
+    List<String> lines,
+    List<Link> tabs,
+    List<Link> parts,
+    List<LineError> defects,
+    List<MergeConflictView> clashes,
+    String back,
+    String fileError,
+    boolean older,
+    String lacks,
+    ErrorSummary wrong) {
+  /** The field that confirms that the user has seen what their text reverts. */
+  static final String ASKED = "asked";
+
+  /** The field that asks to keep changes by others. Its value says how the text was first sent. */
+  static final String KEEPS = "keeps";
+
+  /** A validation error on a line. */
+  public record LineError(int line, String says, String mend) {
+    static LineError of(FrameworkError defect) {
+      return new LineError(defect.place().line(), defect.message(), defect.suggestedFix());
+    }
+  }
+
+  /**
+   * Builds the page.
+   *
+   * @param policy the whole policy text, against which examples are validated
+   */
+  static DraftTextPage of(
+      Caller caller,
+      DraftTextSelector what,
+      String revision,
+      String text,
+      String policy,
+      List<Link> parts,
+      List<MergeConflictView> clashes,
+      List<FieldError> wrong) {
+    String action = PolicyUrls.draft(caller) + "/text";
+    boolean examples = what.examples();
+    return new DraftTextPage(
+        action,
+        examples ? DraftTextSelector.EXAMPLES : DraftTextSelector.POLICY,
+        what.part(),
+        revision,
+        text,
+        text.lines().toList(),
+        List.of(
+            new Link("Policy", action, !examples && what.part().isEmpty()),
+            new Link("Examples", action + "?what=" + DraftTextSelector.EXAMPLES, examples)),
+        examples ? List.of() : parts,
+        what.part().isEmpty()
+            ? defects(caller, examples, examples ? policy : text, examples ? text : "")
+            : List.of(),
+        clashes,
+        PolicyUrls.draft(caller),
+        FieldError.messageFor(UploadedPolicyText.FIELD, wrong),
+        false,
+        "",
+        ErrorSummary.of(wrong));
+  }
+
+  /** Returns a copy that asks for confirmation before saving an outdated text. */
+  DraftTextPage confirmingOutdated() {
+    return withPrompt(true, "");
+  }
+
+  /** Returns a copy that asks whether to keep the changes by others that the text lacks. */
+  DraftTextPage confirmingMissingChanges(boolean file) {
+    return withPrompt(false, file ? UploadedPolicyText.FIELD : "field");
+  }
+
+  private DraftTextPage withPrompt(boolean undoes, String how) {
+    return new DraftTextPage(
+        action, what, part, revision, text, lines, tabs, parts, defects, clashes, back, fileError,
+        undoes, how, wrong);
+  }
+
+  /** Returns the validation errors in the policy, or in the definition of its examples. */
+  static List<LineError> defects(
+      Caller caller, boolean ofExamples, String policy, String examples) {
+    FrameworkReader reader = new FrameworkReader();
+    FrameworkReadResult read =
+        reader.read(
+            policy.getBytes(StandardCharsets.UTF_8),
+            new UploadContext(Optional.of(caller.who().partnership()), Optional.empty()));
+    List<FrameworkError> defects =
+        ofExamples
+            ? read.framework()
+                .filter(framework -> !examples.isBlank())
+                .map(
+                    framework ->
+                        reader.examples(framework, examples.getBytes(StandardCharsets.UTF_8)))
+                .map(FrameworkReadResult::defects)
+                .orElse(List.of())
+            : read.defects();
+    return defects.stream().map(LineError::of).toList();
+  }
+}

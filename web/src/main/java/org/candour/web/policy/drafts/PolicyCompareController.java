@@ -1,0 +1,52 @@
+package org.candour.web.policy.drafts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.casework.Casework;
+import org.candour.casework.request.Caller;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+
+/** Compares two policy texts, each of which is a version, the draft or a template. */
+@Path("p/{partnership}/policy/versions/compare")
+@Controller
+@RequestScoped
+public class PolicyCompareController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @GET
+  @RateLimited(RateLimit.POLICY)
+  public Response compare(
+      @PathParam("partnership") String partnership,
+      @QueryParam("from") @DefaultValue("") String from,
+      @QueryParam("to") @DefaultValue(ComparablePolicyTexts.DRAFT) String to,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    ComparablePolicyTexts texts = new ComparablePolicyTexts(casework, caller);
+    ComparablePolicyTexts.Text older = texts.of(from).orElseThrow(NotFoundException::new);
+    ComparablePolicyTexts.Text newer = texts.of(to).orElseThrow(NotFoundException::new);
+    return pages.show(
+        "policy/drafts/compare.vm",
+        PolicyUrls.belowVersions(caller, "Versions compared"),
+        VersionsComparedPage.of(
+            caller,
+            older,
+            newer,
+            casework.versions().between(older.policy(), newer.policy()),
+            texts.choices()));
+  }
+}

@@ -1,0 +1,26 @@
+package org.candour.web.policy.drafts;
+
+import java.util.List;
+import org.candour.casework.policy.InheritedChanges;
+import org.candour.time.LondonTime;
+
+/**
+ * The changes of a withdrawn version that remain in another version.
+ *
+ * @param of the withdrawn version
+ * @param version the version that also has its changes
+ */
+public record RetainedChangesView(
+    int of, int version, String from, List<SentenceChangeView> changes) {
+  static List<RetainedChangesView> all(List<InheritedChanges> inheritedChanges) {
+    return inheritedChanges.stream()
+        .map(
+            otherInheritedChanges ->
+                new RetainedChangesView(
+                    otherInheritedChanges.of(),
+                    otherInheritedChanges.version(),
+                    LondonTime.format(otherInheritedChanges.from()),
+                    SentenceChangeView.all(otherInheritedChanges.changes())))
+        .toList();
+  }
+}

@@ -1,0 +1,181 @@
+package org.candour.web.policy.drafts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.policy.DraftView;
+import org.candour.casework.request.Caller;
+import org.candour.casework.store.policy.RevisionRow;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.rule.Reason;
+import org.candour.tenancy.PersonId;
+import org.candour.time.LondonTime;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.policy.DraftRevisionToken;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+
+/** Sends the draft for approval, with its effective date and a summary of the changes. */
+@Path("p/{partnership}/policy/draft/proposal")
+@Controller
+@RequestScoped
+public class SubmitDraftController {
+  private static final int MAX_SUMMARY_LENGTH = 4000;
+
+  /** A date more years ahead than this is treated as a typing error. */
+  private static final int MAX_YEARS_AHEAD = 2;
+
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  @RateLimited(RateLimit.POLICY)
+  public Response form(@Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    DraftView draft = open(caller);
+    LocalDate tomorrow = LondonTime.dayOf(casework.now()).plusDays(1);
+    return show(200, caller, draft, ResubmissionDefaults.of(draft, tomorrow), List.of());
+  }
+
+  @POST
+  @RateLimited(RateLimit.TRIAL)
+  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    DraftView draft = open(caller);
+    FormData formData = new FormData(sent);
+    DateInput from = DateInput.read("from", formData);
+    List<FieldError> wrong = validate(formData, from);
+    if (!wrong.isEmpty()) {
+      return show(422, caller, draft, formData, wrong);
+    }
+    LocalDate day = from.when().orElseThrow().day();
+    int seen = DraftRevisionToken.parse(formData.text("revision"), draft.draft());
+    return OutcomePage.of(
+        casework
+            .versions()
+            .execute(
+                caller.who(),
+                new Command.SendDraft(draft.draft().id(), seen, day, formData.text("summary")),
+                CommandOptionFields.options(formData)),
+        done ->
+            PageResponses.redirectTo(
+                PolicyUrls.proposal(caller, done.version()), FlashMessage.SENT_FOR_APPROVAL),
+        (status, reasons) -> show(status, caller, draft, formData, errors(reasons)));
+  }
+
+  /**
+   * Maps refusal reasons to errors. Problems in the text or its examples become one link to the
+   * checks page, where they are fixed.
+   */
+  private static List<FieldError> errors(List<Reason> reasons) {
+    List<FieldError> errors = new ArrayList<>();
+    long written = reasons.stream().filter(SubmitDraftController::concernsText).count();
+    if (written > 0) {
+      errors.add(
+          FieldError.input(
+              SubmitDraftPage.CHECKS,
+              (written == 1
+                      ? "One thing in the draft keeps"
+                      : written + " things in the draft keep")
+                  + " it from being sent. Mend what is wrong first"));
+    }
+    reasons.stream()
+        .filter(reason -> !concernsText(reason))
+        .map(SubmitDraftController::error)
+        .forEach(errors::add);
+    return errors;
+  }
+
+  private static boolean concernsText(Reason reason) {
+    return reason
+        .field()
+        .filter(field -> field.equals("text") || field.equals("examples"))
+        .isPresent();
+  }
+
+  private static FieldError error(Reason reason) {
+    return FieldError.of(reason, reason.field().filter("from"::equals).orElse(""));
+  }
+
+  private List<FieldError> validate(FormData formData, DateInput from) {
+    List<FieldError> wrong = new ArrayList<>();
+    if (from.wrong().isPresent()) {
+      wrong.add(FieldError.input("from", "The day " + from.wrong().get()));
+    } else if (from.when().isEmpty()) {
+      wrong.add(FieldError.input("from", "Give the day from which it is to hold"));
+    } else if (from.when()
+        .get()
+        .day()
+        .isAfter(LondonTime.dayOf(casework.now()).plusYears(MAX_YEARS_AHEAD))) {
+      wrong.add(
+          FieldError.input("from", "The day must be within the next 2 years. Check the year"));
+    }
+    String summary = formData.text("summary");
+    if (summary.isEmpty()) {
+      wrong.add(FieldError.input("summary", "Say what has changed"));
+    } else if (summary.length() > MAX_SUMMARY_LENGTH) {
+      wrong.add(FieldError.input("summary", "What has changed must be shorter"));
+    }
+    return wrong;
+  }
+
+  private DraftView open(Caller caller) {
+    return Optional.of(caller)
+        .filter(Caller::runs)
+        .flatMap(otherCaller -> casework.drafts().open(otherCaller.who()))
+        .orElseThrow(NotFoundException::new);
+  }
+
+  /** Returns the draft's authors, including the sender. */
+  private static Set<PersonId> writers(Caller caller, DraftView draft) {
+    return Stream.concat(
+            draft.revisions().stream().map(RevisionRow::by), Stream.of(caller.who().person()))
+        .collect(Collectors.toSet());
+  }
+
+  private Response show(
+      int status, Caller caller, DraftView draft, FormData formData, List<FieldError> wrong) {
+    return pages.show(
+        status,
+        "policy/drafts/send.vm",
+        PolicyUrls.belowDraft(caller, "Send for approval").failing(!wrong.isEmpty()),
+        SubmitDraftPage.of(
+            caller,
+            draft,
+            casework.versions().approvers(caller.who(), writers(caller, draft)),
+            casework.versions().changesNothing(caller.who(), draft),
+            casework.versions().changes(caller.who(), draft),
+            casework.versions().revertingVersions(caller.who(), draft),
+            casework.now(),
+            formData,
+            wrong));
+  }
+}

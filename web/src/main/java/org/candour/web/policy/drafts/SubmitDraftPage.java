@@ -1,0 +1,100 @@
+package org.candour.web.policy.drafts;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.candour.casework.policy.DraftView;
+import org.candour.casework.policy.PolicyApprovers;
+import org.candour.casework.policy.RevertingVersion;
+import org.candour.casework.request.Caller;
+import org.candour.casework.store.policy.ChangedSentence;
+import org.candour.config.published.DraftPolicies;
+import org.candour.rule.Sentence;
+import org.candour.time.LondonTime;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question;
+import org.candour.web.policy.DraftRevisionToken;
+
+/**
+ * View model of the form that sends a draft for approval.
+ *
+ * @param withdrawn its base version, if that was withdrawn and its changes are still in the draft;
+ *     otherwise 0
+ * @param earliest the earliest effective date
+ * @param approvers who will be asked to approve
+ * @param nobody what to do if no eligible approver remains; otherwise empty
+ * @param people the URL for making appointments
+ * @param unchanged whether it says the same as its base version
+ * @param undoing the scheduled versions that lack the draft's changes
+ */
+public record SubmitDraftPage(
+    String action,
+    String back,
+    String revision,
+    String key,
+    String earliest,
+    Question.Parts from,
+    String fromError,
+    String summary,
+    String summaryError,
+    String approvers,
+    String nobody,
+    String people,
+    boolean unchanged,
+    int withdrawn,
+    List<RevertingVersionView> undoing,
+    List<SentenceChangeView> changes,
+    ErrorSummary wrong) {
+  /** The id of the link to the draft's checks page. */
+  static final String CHECKS = "checks";
+
+  static SubmitDraftPage of(
+      Caller caller,
+      DraftView draft,
+      List<String> left,
+      boolean unchanged,
+      List<ChangedSentence> changes,
+      List<RevertingVersion> undoing,
+      Instant now,
+      FormData formData,
+      List<FieldError> wrong) {
+    LocalDate tomorrow = LondonTime.dayOf(now).plusDays(1);
+    return new SubmitDraftPage(
+        PolicyUrls.draft(caller) + "/proposal",
+        PolicyUrls.draft(caller),
+        DraftRevisionToken.of(draft.draft(), draft.draft().revision()),
+        UUID.randomUUID().toString(),
+        LondonTime.format(tomorrow),
+        Question.Parts.of("from", formData),
+        FieldError.messageFor("from", wrong),
+        formData.text("summary").isEmpty()
+            ? DraftPolicies.summary(changes)
+            : formData.text("summary"),
+        FieldError.messageFor("summary", wrong),
+        approvers(caller, left),
+        left.isEmpty() ? PolicyApprovers.noApproverMessage(caller.framework()) : "",
+        PolicyUrls.people(caller),
+        unchanged,
+        draft.keepsWithdrawn() ? draft.draft().basedOn() : 0,
+        RevertingVersionView.all(undoing),
+        SentenceChangeView.all(changes),
+        ErrorSummary.of(wrong));
+  }
+
+  private static String approvers(Caller caller, List<String> left) {
+    List<String> posts =
+        caller.framework().approving().stream()
+            .map(caller.framework().register()::postName)
+            .toList();
+    return posts.isEmpty()
+        ? "Somebody else of the business unit approves it" + named(left)
+        : "The " + Sentence.or(posts) + " approves it" + named(left);
+  }
+
+  private static String named(List<String> left) {
+    return (left.isEmpty() ? "" : ": " + Sentence.or(left)) + ". Nobody approves what they wrote.";
+  }
+}

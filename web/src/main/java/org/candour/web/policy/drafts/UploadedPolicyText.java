@@ -1,0 +1,83 @@
+package org.candour.web.policy.drafts;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.store.policy.DraftRow;
+import org.candour.config.defect.ErrorCollector;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.defect.NonTextFormat;
+import org.candour.config.saved.SavedTextCleaner;
+import org.candour.rule.Reason;
+import org.candour.web.form.FieldError;
+import org.candour.web.policy.DraftRevisionToken;
+import org.candour.web.upload.UploadedFormFile;
+
+/**
+ * The text of an uploaded policy file.
+ *
+ * @param revision the draft revision that it was downloaded from, if its name shows that
+ * @param wrong the errors, if it could not be read
+ */
+record UploadedPolicyText(String text, Optional<Integer> revision, List<FieldError> wrong) {
+  static final String FIELD = "file";
+
+  static UploadedPolicyText of(Optional<UploadedFormFile> sent, DraftRow draft) {
+    if (sent.isEmpty()) {
+      return rejected("Choose a file", "");
+    }
+    UploadedFormFile file = sent.get();
+    String name = "“" + file.name() + "”";
+    if (file.tooLarge()) {
+      return rejected(
+          name + " is too large for a policy",
+          "A policy is plain text of at most 1 MB. Check that it is the right file.");
+    }
+    if (file.content().length() == 0) {
+      return rejected(name + " is empty", "Save it again, or choose another.");
+    }
+    Optional<NonTextFormat> other = SavedTextCleaner.detectNonTextFormat(file.content().array());
+    if (other.isPresent()) {
+      return rejected(name + " is " + other.get().displayName(), other.get().suggestedFix());
+    }
+    ErrorCollector defects = new ErrorCollector();
+    return SavedTextCleaner.decode(file.content().array(), defects)
+        .filter(text -> text.indexOf('\0') < 0)
+        .map(text -> new UploadedPolicyText(text, revision(file.name(), draft), List.of()))
+        .orElseGet(
+            () ->
+                rejected(
+                    name + " is not a text file",
+                    "Save it as plain text. In Word: “Save as”, “Plain text (*.txt)”."
+                        + lineHint(defects.all())));
+  }
+
+  private static String lineHint(List<FrameworkError> defects) {
+    return defects.stream()
+        .map(frameworkError -> frameworkError.place().line())
+        .filter(line -> line > 1)
+        .findFirst()
+        .map(line -> " It can be read up to line " + line + ".")
+        .orElse("");
+  }
+
+  private static UploadedPolicyText rejected(String says, String mend) {
+    return new UploadedPolicyText(
+        "",
+        Optional.empty(),
+        List.of(FieldError.of(Reason.input(FIELD, says).withRemedy(mend), FIELD)));
+  }
+
+  /** Returns the file name for a download. */
+  static String downloadName(String what, DraftRow draft) {
+    return what + "-" + DraftRevisionToken.of(draft, draft.revision()) + ".yaml";
+  }
+
+  /**
+   * Finds the revision anywhere in the file name, because browsers and users add to names. The
+   * revision lets later edits by others be merged.
+   */
+  private static Optional<Integer> revision(String name, DraftRow draft) {
+    return DraftRevisionToken.find(name, draft)
+        .filter(revision -> revision > 0 && revision <= draft.revision());
+  }
+}

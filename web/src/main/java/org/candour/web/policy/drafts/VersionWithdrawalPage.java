@@ -1,0 +1,45 @@
+package org.candour.web.policy.drafts;
+
+import java.util.List;
+import java.util.UUID;
+import org.candour.casework.policy.InheritedChanges;
+import org.candour.casework.policy.VersionView;
+import org.candour.casework.request.Caller;
+import org.candour.time.LondonTime;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/**
+ * View model of the form that withdraws a version before it takes effect.
+ *
+ * @param kept the later versions that also have its changes
+ */
+public record VersionWithdrawalPage(
+    int version,
+    String from,
+    String action,
+    String back,
+    String key,
+    String reason,
+    String reasonError,
+    List<RetainedChangesView> kept,
+    ErrorSummary wrong) {
+  static VersionWithdrawalPage of(
+      Caller caller,
+      VersionView view,
+      List<InheritedChanges> kept,
+      FormData formData,
+      List<FieldError> wrong) {
+    return new VersionWithdrawalPage(
+        view.version(),
+        LondonTime.format(view.from()),
+        PolicyUrls.version(caller, view.version()) + "/withdrawal",
+        PolicyUrls.versions(caller),
+        UUID.randomUUID().toString(),
+        formData.text("reason"),
+        FieldError.messageFor("reason", wrong),
+        RetainedChangesView.all(kept),
+        ErrorSummary.of(wrong));
+  }
+}

@@ -1,0 +1,27 @@
+package org.candour.web.policy.parts;
+
+import java.util.List;
+import org.candour.config.plain.PolicyChanges.Changed;
+
+/**
+ * View model of the result of a change to the draft.
+ *
+ * @param undo the URL for undoing it
+ * @param again the URL of the form in which it was made
+ * @param failing the examples of the changed rules that now fail
+ */
+public record ChangeSavedPage(
+    String undo,
+    String revision,
+    String again,
+    String back,
+    String checks,
+    List<Changed> changes,
+    List<String> wrong,
+    List<String> failing) {
+  public ChangeSavedPage {
+    changes = List.copyOf(changes);
+    wrong = List.copyOf(wrong);
+    failing = List.copyOf(failing);
+  }
+}

@@ -1,0 +1,84 @@
+package org.candour.web.policy.parts;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.NotFoundException;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.store.policy.PolicyText;
+import org.candour.config.example.ExampleResult;
+import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.mending.DraftExampleRunner;
+import org.candour.config.plain.PolicyChanges;
+import org.candour.config.plain.PolicyChanges.Changed;
+import org.candour.config.published.DraftPolicies;
+
+/**
+ * Builds the page shown after a change to the draft: the old and new sentences, and any problems.
+ */
+@ApplicationScoped
+public class ChangeSavedPageFactory {
+  @Inject Casework casework;
+  @Inject DraftLoader door;
+
+  ChangeSavedPage page(OpenDraft draft, SectionEditRequest asking, String revision) {
+    int saved = number(revision);
+    ParsedDraft is = door.read(draft.caller(), text(draft, saved).text());
+    ParsedDraft was = door.read(draft.caller(), text(draft, saved - 1).text());
+    List<Changed> changes =
+        is.policy().isPresent() && was.policy().isPresent()
+            ? PolicyChanges.between(was.policy().get(), is.policy().get()).all()
+            : List.of();
+    List<String> rules = changes.stream().map(Changed::rule).distinct().toList();
+    return new ChangeSavedPage(
+        draft.url() + "/undo",
+        draft.revisionToken(saved),
+        editAgainUrl(draft, asking, was, is),
+        PolicySectionPageFactory.chapterUrl(draft, asking.at()),
+        draft.url() + "/checks",
+        changes,
+        is.defects().stream().map(FormErrorFormatter.of(is, was)::line).toList(),
+        is
+            .framework()
+            .map(
+                read ->
+                    DraftPolicies.backdated(
+                        read, casework.versions().firstEffectiveDate(draft.caller().who())))
+            .map(
+                framework ->
+                    DraftExampleRunner.of(framework, draft.draft().policy().examples())
+                        .failing(rules))
+            .orElse(List.of())
+            .stream()
+            .map(ExampleResult::name)
+            .distinct()
+            .toList());
+  }
+
+  /** Returns the URL of the form that was used or, after an addition, of the new section's form. */
+  private static String editAgainUrl(
+      OpenDraft draft, SectionEditRequest asking, ParsedDraft was, ParsedDraft is) {
+    return asking.adding()
+        ? is.text()
+            .flatMap(now -> was.text().flatMap(old -> now.lastAddedPath(asking.at(), old)))
+            .map(at -> new SectionEditRequest(at, "", false, true).url(draft))
+            .orElse(draft.sectionUrl(asking.at(), ""))
+        : asking.url(draft);
+  }
+
+  private PolicyText text(OpenDraft draft, int revision) {
+    return casework
+        .drafts()
+        .text(draft.caller().who(), draft.draft().draft().id(), revision)
+        .orElseThrow(NotFoundException::new);
+  }
+
+  private static int number(String revision) {
+    return Optional.of(revision)
+        .filter(text -> text.matches("[0-9]{1,6}"))
+        .map(Integer::parseInt)
+        .orElseThrow(NotFoundException::new);
+  }
+}

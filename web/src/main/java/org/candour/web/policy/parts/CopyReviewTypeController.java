@@ -1,0 +1,121 @@
+package org.candour.web.policy.parts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.PolicyFieldError;
+import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.ReviewCopy;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.shared.PageResponses;
+
+/** Adds a review type to the draft by copying an existing one. */
+@Path("p/{partnership}/policy/draft/another-review")
+@Controller
+@RequestScoped
+public class CopyReviewTypeController {
+  private static final String LIKE = "like";
+  private static final String NAME = "name";
+
+  @Inject DraftLoader door;
+  @Inject DraftSaver saver;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /**
+   * View model of the form.
+   *
+   * @param seen the draft revision that it is based on
+   */
+  public record CopyPage(
+      String action, String back, String seen, List<PolicyFieldView> fields, ErrorSummary wrong) {}
+
+  @GET
+  public Response form(@Context SecurityContext security) {
+    return show(200, door.open(partnership, security), FormData.empty(), List.of());
+  }
+
+  @POST
+  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    OpenDraft draft = door.openForWrite(partnership, security);
+    FormData formData = new FormData(sent);
+    EditablePolicy text = saver.text(draft, DraftSaver.baseRevision(draft, formData));
+    List<PolicyFieldError> wrong = new ArrayList<>();
+    if (!text.layout().has("reviews." + formData.text(LIKE)) || formData.text(LIKE).isEmpty()) {
+      wrong.add(new PolicyFieldError(LIKE, "Choose the type of review that it is like"));
+    }
+    if (formData.text(NAME).isEmpty()) {
+      wrong.add(new PolicyFieldError(NAME, "Enter a name for it"));
+    }
+    if (!wrong.isEmpty()) {
+      return show(
+          422,
+          draft,
+          formData,
+          wrong.stream()
+              .map(
+                  policyFieldError ->
+                      FieldError.input(
+                          PolicyFieldView.id(policyFieldError.name()), policyFieldError.says()))
+              .toList());
+    }
+    YamlEdit.Add copy = ReviewCopy.of(text, formData.text(LIKE), formData.text(NAME));
+    return saver.save(
+        draft,
+        formData,
+        copy.applyTo(text.yaml()),
+        revision -> draft.chaptersUrl() + "/review-" + copy.key().orElse(""),
+        (status, against) -> show(status, door.open(partnership, security), formData, against));
+  }
+
+  private Response show(int status, OpenDraft draft, FormData formData, List<FieldError> wrong) {
+    List<PolicyFormOption> reviews =
+        draft
+            .read()
+            .text()
+            .map(text -> text.lexicon().options(List.of("reviews"), "", Map.of()))
+            .orElse(List.of());
+    PolicyFieldView.Factory maker =
+        new PolicyFieldView.Factory(
+            draft,
+            "",
+            Map.of(),
+            formData,
+            wrong.stream()
+                .map(
+                    fieldError ->
+                        new PolicyFieldError(fieldError.control(), fieldError.reason().says()))
+                .toList());
+    CopyPage page =
+        new CopyPage(
+            draft.url() + "/another-review",
+            draft.chaptersUrl(),
+            draft.revisionToken(draft.draft().draft().revision()),
+            List.of(
+                maker.customField(LIKE, "radios", "Which one is it like?", reviews),
+                maker.customField(NAME, "text", "What is it called?", List.of())),
+            ErrorSummary.of(wrong));
+    return pages.show(
+        status,
+        "policy/parts/another.vm",
+        draft.page("Add a type of review").failing(!wrong.isEmpty()),
+        page);
+  }
+}

@@ -1,0 +1,154 @@
+package org.candour.web.policy.parts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.policy.VersionView;
+import org.candour.casework.store.policy.PolicyText;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.published.DraftPolicies;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.PageResponses;
+
+/** Shows the draft's validation errors, warnings and failing examples, each with its fix. */
+@Path("p/{partnership}/policy/draft/checks")
+@Controller
+@RequestScoped
+public class DraftChecksController {
+  @Inject DraftLoader door;
+  @Inject DraftSaver saver;
+  @Inject DraftExamplePlayer player;
+  @Inject Casework casework;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  @RateLimited(RateLimit.POLICY)
+  public Response look(@Context SecurityContext security) {
+    return show(200, door.open(partnership, security), List.of());
+  }
+
+  /** Applies one fix to a whole group of examples. */
+  @POST
+  @RateLimited(RateLimit.POLICY)
+  public Response mend(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    OpenDraft draft = door.openForWrite(partnership, security);
+    FormData formData = new FormData(sent);
+    PolicyText policy = saver.policy(draft, DraftSaver.baseRevision(draft, formData));
+    ExampleGroup.Results asked =
+        exampleResults(draft, policy, DraftExamplePlayer.FIX_TIMEOUT)
+            .orElseThrow(NotFoundException::new);
+    String examples =
+        asked.applyFix(formData.text("group"), formData.text("mend"), formData.text("instead"));
+    if (examples.equals(policy.examples())) {
+      return show(
+          422,
+          draft,
+          List.of(
+              FieldError.input(
+                  "",
+                  formData.is("mend", "instead")
+                      ? "Choose what takes its place"
+                      : "These examples cannot be mended so. Choose another answer, or change the"
+                          + " policy again.")));
+    }
+    return saver.save(
+        draft,
+        formData,
+        new PolicyText(policy.text(), examples),
+        revision -> draft.url() + "/checks",
+        (status, wrong) -> show(status, door.open(partnership, security), wrong));
+  }
+
+  /**
+   * Returns the results of the examples, or empty while they are running or if they cannot be run.
+   */
+  private Optional<ExampleGroup.Results> exampleResults(
+      OpenDraft draft, PolicyText policy, Duration timeout) {
+    ParsedDraft read = door.read(draft.caller(), policy.text());
+    return read.framework()
+        .map(
+            framework ->
+                DraftPolicies.backdated(
+                    framework, casework.versions().firstEffectiveDate(draft.caller().who())))
+        .flatMap(
+            framework ->
+                player
+                    .faults(framework, read.examples(), policy, timeout)
+                    .map(
+                        faults ->
+                            new ExampleGroup.Results(draft, framework, policy.examples(), faults)));
+  }
+
+  /** Returns what blocks the draft from being sent, apart from errors in its text. */
+  private List<Link> blockers(OpenDraft draft) {
+    TenantUser who = draft.caller().who();
+    List<Link> stops = new ArrayList<>();
+    if (casework.versions().changesNothing(who, draft.draft())) {
+      stops.add(
+          Link.to(
+              "It says the same as your policy. Change a sentence first.", draft.chaptersUrl()));
+    }
+    List<VersionView> versions = casework.versions().all(who);
+    versions.stream()
+        .filter(versionView -> versionView.version() == draft.draft().base())
+        .filter(versionView -> versionView.stands() == VersionView.Status.REPLACED)
+        .forEach(
+            versionView ->
+                stops.add(
+                    Link.to(
+                        "Version "
+                            + versionView.version()
+                            + " is no longer in force, and it changes that one. Bring it up to"
+                            + " date.",
+                        draft.url())));
+    versions.stream()
+        .filter(versionView -> versionView.stands() == VersionView.Status.WAITS)
+        .forEach(
+            versionView ->
+                stops.add(
+                    Link.to(
+                        "Version "
+                            + versionView.version()
+                            + " waits for approval. Have it approved or returned first.",
+                        draft.proposalUrl(versionView.version()))));
+    return stops;
+  }
+
+  private Response show(int status, OpenDraft draft, List<FieldError> wrong) {
+    Optional<ExampleGroup.Results> asked =
+        exampleResults(draft, draft.draft().policy(), DraftExamplePlayer.PAGE_TIMEOUT);
+    return pages.show(
+        status,
+        "policy/parts/checks.vm",
+        draft.page("What is wrong").failing(!wrong.isEmpty()),
+        DraftChecksPage.of(
+            draft,
+            blockers(draft),
+            asked.isEmpty() && draft.read().framework().isPresent(),
+            asked.map(ExampleGroup.Results::all).orElse(List.of()),
+            ErrorSummary.of(wrong)));
+  }
+}

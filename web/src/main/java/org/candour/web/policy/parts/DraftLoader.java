@@ -1,0 +1,109 @@
+package org.candour.web.policy.parts;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.RedirectionException;
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.candour.casework.Casework;
+import org.candour.casework.policy.DraftView;
+import org.candour.casework.request.Caller;
+import org.candour.casework.store.StoredFramework;
+import org.candour.config.UploadContext;
+import org.candour.config.form.ParsedDraft;
+import org.candour.time.LondonTime;
+import org.candour.web.shared.PageCallerResolver;
+
+/** Loads and parses the open draft for the business unit. */
+@ApplicationScoped
+public class DraftLoader {
+  private static final int CACHE_SIZE = 8;
+
+  private record Text(UploadContext posted, String yaml) {}
+
+  private final Map<Text, ParsedDraft> cache =
+      new LinkedHashMap<>(CACHE_SIZE, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Text, ParsedDraft> eldest) {
+          return size() > CACHE_SIZE;
+        }
+      };
+
+  @Inject PageCallerResolver callers;
+  @Inject Casework casework;
+  @Inject InstantSource clock;
+
+  /** Loads the draft. If there is none, redirects to the page that starts one. */
+  OpenDraft open(String partnership, SecurityContext security) {
+    return open(
+        partnership,
+        security,
+        caller ->
+            new RedirectionException(Response.Status.SEE_OTHER, URI.create(OpenDraft.url(caller))));
+  }
+
+  /**
+   * Loads the draft for editing one section. If there is none, redirects to a page that starts one
+   * and continues to that section.
+   */
+  OpenDraft open(String partnership, SecurityContext security, SectionEditRequest asking) {
+    return open(
+        partnership,
+        security,
+        caller ->
+            new RedirectionException(
+                Response.Status.SEE_OTHER,
+                URI.create(asking.startDraftUrl(OpenDraft.url(caller)))));
+  }
+
+  /**
+   * Loads the draft for a form submission. If there is none, responds with 404, and the user is
+   * shown their input.
+   */
+  OpenDraft openForWrite(String partnership, SecurityContext security) {
+    return open(partnership, security, caller -> new NotFoundException());
+  }
+
+  private OpenDraft open(
+      String partnership,
+      SecurityContext security,
+      Function<Caller, WebApplicationException> none) {
+    Caller caller = callers.requireCaller(partnership, security);
+    if (!caller.runs()) {
+      throw new NotFoundException();
+    }
+    DraftView draft = casework.drafts().open(caller.who()).orElseThrow(() -> none.apply(caller));
+    return new OpenDraft(
+        caller, draft, read(caller, draft.policy().text()), read(caller, base(caller, draft)));
+  }
+
+  /**
+   * Parses a policy text for this partnership as of today. Results are kept in a small LRU cache,
+   * because one page needs several.
+   */
+  ParsedDraft read(Caller caller, String yaml) {
+    UploadContext posted =
+        UploadContext.to(caller.who().partnership(), LondonTime.dayOf(clock.instant()));
+    synchronized (cache) {
+      return cache.computeIfAbsent(new Text(posted, yaml), text -> ParsedDraft.of(yaml, posted));
+    }
+  }
+
+  private String base(Caller caller, DraftView draft) {
+    return casework.partnerships().frameworks(caller.who()).stream()
+        .filter(storedFramework -> storedFramework.version() == draft.base())
+        .map(StoredFramework::text)
+        .map(text -> text.utf8())
+        .findFirst()
+        .orElse("");
+  }
+}

@@ -1,0 +1,50 @@
+package org.candour.web.policy.parts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.web.form.FormData;
+import org.candour.web.policy.DraftUndoHandler;
+import org.candour.web.shared.PageResponses;
+
+/** Undoes one change to the draft, keeping later changes by others. */
+@Path("p/{partnership}/policy/draft/undo")
+@Controller
+@RequestScoped
+public class DraftUndoController {
+  @Inject DraftLoader door;
+  @Inject DraftUndoHandler undo;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** Redirects a GET to the draft, which lists the changes that can be undone. */
+  @GET
+  public Response changes(@Context SecurityContext security) {
+    return PageResponses.redirectTo(door.open(partnership, security).url());
+  }
+
+  @POST
+  public Response undo(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    OpenDraft draft = door.openForWrite(partnership, security);
+    FormData formData = new FormData(sent);
+    String upTo = formData.text("upTo");
+    return undo.undo(
+        draft.caller(),
+        draft.draft().draft().id(),
+        DraftSaver.baseRevision(draft, formData),
+        upTo.matches("[0-9]{1,6}") ? Integer.parseInt(upTo) : 0,
+        formData,
+        done ->
+            PageResponses.redirectTo(
+                draft.sectionUrl("", "") + "&saved=" + done.draft().revision()));
+  }
+}

@@ -1,0 +1,233 @@
+package org.candour.web.policy.parts;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.config.form.FormField;
+import org.candour.config.form.FormField.Kind;
+import org.candour.config.form.PolicyFieldError;
+import org.candour.config.form.PolicyFormOption;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question;
+
+/**
+ * View model of one field in a policy section's form.
+ *
+ * @param id the HTML id of its first control
+ * @param look the widget: text, lines, radios, boxes, select, day, amount or which
+ * @param value its value; a date uses {@code day} instead
+ * @param groups the visible options, which include the selected ones
+ * @param others the collapsed options
+ * @param branches the variants, each with its own fields
+ */
+public record PolicyFieldView(
+    String name,
+    String id,
+    String look,
+    String label,
+    String hint,
+    boolean required,
+    String value,
+    String unit,
+    Question.Parts day,
+    List<GroupView> groups,
+    List<GroupView> others,
+    List<BranchView> branches,
+    String error) {
+  private static final int MANY = 8;
+  private static final int FEW = 3;
+
+  /** A group of options. The name is empty if it is the only group. */
+  public record GroupView(String name, List<PickView> picks) {}
+
+  /** One option. */
+  public record PickView(String id, String value, String label, boolean picked) {}
+
+  /** One variant, with its fields. */
+  public record BranchView(PickView pick, List<PolicyFieldView> fields) {}
+
+  /** Builds the field views of one form. */
+  record Factory(
+      OpenDraft draft, String at, Map<?, ?> part, FormData said, List<PolicyFieldError> wrong) {
+    List<PolicyFieldView> all(List<FormField> blanks) {
+      return blanks.stream()
+          .filter(formField -> !formField.kind().isOnSeparatePage())
+          .map(this::field)
+          .toList();
+    }
+
+    /** Builds a field that is not defined in the schema. */
+    PolicyFieldView customField(
+        String name, String look, String label, List<PolicyFormOption> picks) {
+      FormField blank =
+          new FormField(
+              name, name, Kind.TEXT, label, "", true, true, List.of(), List.of(), List.of());
+      return view(blank, look, picks);
+    }
+
+    PolicyFieldView field(FormField blank) {
+      return view(blank, widget(blank), picks(blank));
+    }
+
+    private PolicyFieldView view(FormField blank, String look, List<PolicyFormOption> picks) {
+      List<String> chosen = said.all(blank.name());
+      boolean boxes = look.equals("boxes") && picks.size() > MANY;
+      List<PolicyFormOption> first =
+          boxes ? picks.stream().filter(pick -> chosen.contains(pick.value())).toList() : picks;
+      List<PolicyFormOption> rest =
+          boxes ? picks.stream().filter(pick -> !first.contains(pick)).toList() : List.of();
+      return new PolicyFieldView(
+          blank.name(),
+          id(blank.name()),
+          look,
+          blank.label(),
+          blank.example().isEmpty() || blank.example().startsWith("{")
+              ? ""
+              : "For example, " + blank.example().replaceAll("^\\[|]$", ""),
+          blank.needed(),
+          said.text(blank.name()),
+          said.text(blank.name() + ".unit"),
+          Question.Parts.of(blank.name(), said),
+          groups(blank, first, 0),
+          groups(blank, rest, first.size()),
+          branches(blank),
+          wrong.stream()
+              .filter(policyFieldError -> policyFieldError.name().equals(id(blank.name())))
+              .map(PolicyFieldError::says)
+              .findFirst()
+              .orElse(""));
+    }
+
+    private List<BranchView> branches(FormField blank) {
+      List<BranchView> all = new ArrayList<>();
+      for (FormField.Branch branch : blank.branches()) {
+        String id = id(blank.name()) + (all.isEmpty() ? "" : "-" + (all.size() + 1));
+        boolean picked = said.is(blank.name(), branch.key());
+        all.add(
+            new BranchView(
+                new PickView(id, branch.key(), branch.label(), picked), all(branch.blanks())));
+      }
+      return all;
+    }
+
+    /** Returns the options, plus any current value that is not among them. */
+    private List<PolicyFormOption> picks(FormField blank) {
+      List<PolicyFormOption> picks = new ArrayList<>(offered(blank));
+      for (String chosen : said.all(blank.name())) {
+        boolean known = picks.stream().anyMatch(pick -> pick.value().equals(chosen));
+        if (!known && !picks.isEmpty() && !chosen.isBlank()) {
+          picks.add(
+              0,
+              new PolicyFormOption(
+                  chosen, chosen.equals("as it is") ? "As it is written now" : words(chosen), ""));
+        }
+      }
+      return picks;
+    }
+
+    private String words(String written) {
+      return draft.read().text().orElseThrow().lexicon().withDisplayNames(written);
+    }
+
+    private List<PolicyFormOption> offered(FormField blank) {
+      return switch (blank.kind()) {
+        case NAME, NAMES ->
+            draft.read().text().orElseThrow().lexicon().options(blank.names(), at, part);
+        case STEPS -> draft.read().text().orElseThrow().lexicon().stepsWithAnswers(at, part);
+        case WORDS -> words(blank);
+        case WORD -> withNotStated(blank, words(blank));
+        case YES_NO ->
+            withNotStated(
+                blank,
+                List.of(
+                    new PolicyFormOption("yes", "Yes", ""), new PolicyFormOption("no", "No", "")));
+        default -> List.of();
+      };
+    }
+
+    private static List<PolicyFormOption> words(FormField blank) {
+      return blank.words().stream()
+          .map(word -> new PolicyFormOption(word, capitalise(word), ""))
+          .toList();
+    }
+
+    /** Adds a "not stated" option to an optional field, so that a choice can be cleared. */
+    private static List<PolicyFormOption> withNotStated(
+        FormField blank, List<PolicyFormOption> picks) {
+      return blank.needed()
+          ? picks
+          : Stream.concat(
+                  picks.stream(),
+                  Stream.of(new PolicyFormOption("", "Your documents do not say", "")))
+              .toList();
+    }
+
+    private List<GroupView> groups(FormField blank, List<PolicyFormOption> picks, int before) {
+      Map<String, List<PickView>> groups = new LinkedHashMap<>();
+      int n = before;
+      for (PolicyFormOption pick : picks) {
+        String id = id(blank.name()) + (n == 0 ? "" : "-" + (n + 1));
+        boolean picked =
+            pick.value().isEmpty()
+                ? said.text(blank.name()).isEmpty()
+                : said.all(blank.name()).contains(pick.value());
+        groups
+            .computeIfAbsent(pick.group(), g -> new ArrayList<>())
+            .add(new PickView(id, pick.value(), pick.label(), picked));
+        n++;
+      }
+      return groups.entrySet().stream()
+          .map(e -> new GroupView(groups.size() > 1 ? e.getKey() : "", e.getValue()))
+          .toList();
+    }
+
+    private static String widget(FormField blank) {
+      return switch (blank.kind()) {
+        case LINES, LABELS -> "lines";
+        case YES_NO, WORD -> blank.words().size() > MANY ? "select" : "radios";
+        case WORDS, NAMES, STEPS -> "boxes";
+        case NAME -> "select";
+        case DAY -> "day";
+        case AMOUNT -> "amount";
+        case WHICH -> "which";
+        default -> "text";
+      };
+    }
+  }
+
+  /** Returns the selected variant, or all of them if there are few or none is selected. */
+  public List<BranchView> shownBranches() {
+    List<BranchView> chosen =
+        branches.stream().filter(branchView -> branchView.pick().picked()).toList();
+    return chosen.isEmpty() || branches.size() <= FEW ? branches : chosen;
+  }
+
+  /** Returns the other variants, which are collapsed. */
+  public List<BranchView> otherBranches() {
+    List<BranchView> shown = shownBranches();
+    return branches.stream().filter(branchView -> !shown.contains(branchView)).toList();
+  }
+
+  /** Whether one of the options is the empty value. */
+  public boolean hasEmpty() {
+    return groups.stream()
+        .flatMap(group -> group.picks().stream())
+        .anyMatch(pick -> pick.value().isEmpty());
+  }
+
+  /** Converts a field name to an HTML id that can be used as a URL fragment. */
+  static String id(String name) {
+    return "f-" + name.replace('.', '-');
+  }
+
+  static String capitalise(String word) {
+    return Optional.of(word)
+        .filter(w -> !w.isEmpty())
+        .map(w -> w.substring(0, 1).toUpperCase(Locale.UK) + w.substring(1))
+        .orElse("");
+  }
+}

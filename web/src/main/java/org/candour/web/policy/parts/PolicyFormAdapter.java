@@ -1,0 +1,65 @@
+package org.candour.web.policy.parts;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.candour.config.form.PolicyFieldError;
+import org.candour.config.form.PolicyFormSubmission;
+import org.candour.time.EventTime;
+import org.candour.time.OnDate;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.FormData;
+
+/**
+ * Adapts a submitted form for the policy editor. A date has three fields in the form and one value
+ * in the policy.
+ */
+record PolicyFormAdapter(FormData said) implements PolicyFormSubmission {
+  private static final Pattern DAY = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
+  private static final String DAY_SUFFIX = "-day";
+
+  @Override
+  public List<String> all(String name) {
+    return said.fields().containsKey(name + DAY_SUFFIX)
+        ? DateInput.read(name, said).when().stream().map(PolicyFormAdapter::toIsoDate).toList()
+        : said.all(name);
+  }
+
+  private static String toIsoDate(EventTime when) {
+    return when instanceof OnDate on ? on.day().toString() : "";
+  }
+
+  /** Returns an error for each invalid date. */
+  List<PolicyFieldError> dateErrors() {
+    List<PolicyFieldError> wrong = new ArrayList<>();
+    for (String field : said.fields().keySet()) {
+      if (field.endsWith(DAY_SUFFIX)) {
+        String name = field.substring(0, field.length() - DAY_SUFFIX.length());
+        DateInput.read(name, said)
+            .wrong()
+            .ifPresent(message -> wrong.add(new PolicyFieldError(name, "The date " + message)));
+      }
+    }
+    return wrong;
+  }
+
+  /** Converts a section's current values to initial form data. */
+  static FormData initialFormData(Map<String, List<String>> shown) {
+    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
+    shown.forEach(
+        (name, values) -> {
+          fields.addAll(name, values);
+          if (values.size() == 1 && DAY.matcher(values.get(0)).matches()) {
+            LocalDate day = LocalDate.parse(values.get(0));
+            fields.add(name + DAY_SUFFIX, Integer.toString(day.getDayOfMonth()));
+            fields.add(name + "-month", Integer.toString(day.getMonthValue()));
+            fields.add(name + "-year", Integer.toString(day.getYear()));
+          }
+        });
+    return new FormData(fields);
+  }
+}

@@ -1,0 +1,166 @@
+package org.candour.web.policy.parts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.form.EditTarget;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.PolicyEditForm;
+import org.candour.config.form.PolicyFieldError;
+import org.candour.config.form.PolicyFormSubmission;
+import org.candour.config.form.PolicySectionForm;
+import org.candour.edge.MaxBodySize;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.shared.FormBodyFilter;
+import org.candour.web.shared.PageResponses;
+
+/**
+ * Edits one section of the policy. Shows its form or a choice among several sections, and the
+ * result of a change.
+ */
+@Path("p/{partnership}/policy/draft/part")
+@Controller
+@RequestScoped
+public class PolicySectionController {
+  @Inject DraftLoader door;
+  @Inject DraftSaver saver;
+  @Inject PageResponses pages;
+  @Inject ChangeSavedPageFactory saved;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response form(
+      @QueryParam("saved") @DefaultValue("") String revision,
+      @Context UriInfo here,
+      @Context SecurityContext security) {
+    SectionEditRequest asking = SectionEditRequest.of(new FormData(here.getQueryParameters()));
+    OpenDraft draft = door.open(partnership, security, asking);
+    if (!revision.isEmpty()) {
+      return pages.show(
+          "policy/parts/saved.vm",
+          draft.page("Your change has been saved"),
+          saved.page(draft, asking, revision));
+    }
+    return form(draft, asking);
+  }
+
+  /** Shows the form when its action URL is requested. */
+  @GET
+  @Path("{spot}")
+  public Response form(@PathParam("spot") String spot, @Context SecurityContext security) {
+    return form(door.open(partnership, security), SectionEditRequest.of(spot));
+  }
+
+  private Response form(OpenDraft draft, SectionEditRequest asking) {
+    Optional<EditablePolicy> text = draft.read().text();
+    if (text.isEmpty()) {
+      return PageResponses.redirectTo(draft.chaptersUrl());
+    }
+    EditTarget spot = asking.target(text.get());
+    return switch (spot.look()) {
+      case LIST ->
+          pages.show(
+              "policy/parts/list.vm",
+              draft.page("Which of these?"),
+              SectionListPage.of(draft, spot));
+      case TEXT_ONLY -> PageResponses.redirectTo(draft.url() + "/text");
+      default ->
+          show(
+              200,
+              draft,
+              asking,
+              PolicyFormAdapter.initialFormData(asking.sheet(text.get()).currentValues()),
+              draft.draft().draft().revision(),
+              List.of());
+    };
+  }
+
+  @POST
+  @Path("{spot}")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    OpenDraft draft = door.openForWrite(partnership, security);
+    FormData formData = new FormData(sent);
+    SectionEditRequest asking = SectionEditRequest.of(formData);
+    int seen = DraftSaver.baseRevision(draft, formData);
+    EditablePolicy text = saver.text(draft, seen);
+    Optional<String> silence = PolicySectionForm.unsetKeyword(asking.at());
+    if (formData.is("unset", "yes") && silence.isPresent()) {
+      return saver.save(
+          draft,
+          formData,
+          new YamlEdit.Put(asking.at(), silence.get()).applyTo(text.yaml()),
+          revision -> asking.url(draft) + "&saved=" + revision,
+          (status, against) -> showOnNewestRevision(status, security, asking, formData, against));
+    }
+    PolicyEditForm sheet = asking.sheet(text);
+    PolicyFormAdapter typed = new PolicyFormAdapter(formData);
+    PolicyFormSubmission fields = sheet.normalise(typed);
+    List<PolicyFieldError> wrong = new ArrayList<>(typed.dateErrors());
+    wrong.addAll(sheet.validate(fields));
+    if (!wrong.isEmpty()) {
+      return show(422, draft, asking, formData, seen, errors(wrong));
+    }
+    List<YamlEdit> edits = sheet.edits(fields);
+    return edits.isEmpty()
+        ? PageResponses.redirectTo(PolicySectionPageFactory.chapterUrl(draft, asking.at()))
+        : saver.save(
+            draft,
+            formData,
+            YamlEdits.apply(text.yaml(), edits),
+            revision -> asking.url(draft) + "&saved=" + revision,
+            (status, against) -> showOnNewestRevision(status, security, asking, formData, against));
+  }
+
+  /** Shows the form again against the newest revision, so that resubmitting succeeds. */
+  private Response showOnNewestRevision(
+      int status,
+      SecurityContext security,
+      SectionEditRequest asking,
+      FormData formData,
+      List<FieldError> against) {
+    OpenDraft now = door.open(partnership, security);
+    return show(status, now, asking, formData, now.draft().draft().revision(), against);
+  }
+
+  private static List<FieldError> errors(List<PolicyFieldError> wrong) {
+    return wrong.stream()
+        .map(
+            policyFieldError ->
+                FieldError.input(
+                    PolicyFieldView.id(policyFieldError.name()), policyFieldError.says()))
+        .toList();
+  }
+
+  private Response show(
+      int status,
+      OpenDraft draft,
+      SectionEditRequest asking,
+      FormData formData,
+      int seen,
+      List<FieldError> wrong) {
+    PolicySectionPage page =
+        new PolicySectionPageFactory(draft, asking, formData, wrong).page(seen);
+    return pages.show(
+        status, "policy/parts/part.vm", draft.page(page.title()).failing(!wrong.isEmpty()), page);
+  }
+}

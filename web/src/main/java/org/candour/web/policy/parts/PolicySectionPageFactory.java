@@ -1,0 +1,297 @@
+package org.candour.web.policy.parts;
+
+import java.time.LocalDate;
+import java.time.Month;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.form.ConditionForm;
+import org.candour.config.form.DeadlinePreview;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.FormField;
+import org.candour.config.form.FormField.Kind;
+import org.candour.config.form.NamedTextForm;
+import org.candour.config.form.NewSourceDocument;
+import org.candour.config.form.PolicyEditForm;
+import org.candour.config.form.PolicyFieldError;
+import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.PolicySectionActions;
+import org.candour.config.form.PolicySectionForm;
+import org.candour.config.form.RuleForm;
+import org.candour.config.plain.PolicyChapter;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.policy.parts.PolicySectionPage.RuleFields;
+import org.candour.web.shared.Link;
+
+/** Builds the view model of a section's form, with the input so far. */
+record PolicySectionPageFactory(
+    OpenDraft draft, SectionEditRequest request, FormData said, List<FieldError> wrong) {
+  private static final List<PolicyFormOption> COMBINATORS =
+      List.of(
+          new PolicyFormOption("all of", "All of these", ""),
+          new PolicyFormOption("any of", "Any of these", ""),
+          new PolicyFormOption("none of", "None of these", ""));
+
+  PolicySectionPage page(int seen) {
+    EditablePolicy text = draft.read().text().orElseThrow();
+    PolicyEditForm sheet = request.sheet(text);
+    if (sheet instanceof PolicySectionForm form) {
+      return part(text, form, seen);
+    }
+    return sheet instanceof ConditionForm cases
+        ? page(text, "In which cases?", seen, cases(cases), List.of())
+        : page(text, "Change some words", seen, word((NamedTextForm) sheet), List.of());
+  }
+
+  private PolicySectionPage part(EditablePolicy text, PolicySectionForm form, int seen) {
+    String focus = request.adding() || request.only() ? "" : request.target(text).focus();
+    PolicyFieldView.Factory maker = maker(form.at(), form.value());
+    List<FormField> asked =
+        form.blanks().stream().filter(formField -> !formField.kind().isOnSeparatePage()).toList();
+    List<PolicyFieldView> shown =
+        maker.all(
+            asked.stream()
+                .filter(formField -> PolicySectionPage.isPrimary(formField, focus))
+                .toList());
+    List<PolicyFieldView> more =
+        maker.all(
+            asked.stream()
+                .filter(formField -> !PolicySectionPage.isPrimary(formField, focus))
+                .toList());
+    String a = PolicySectionActions.nameWithArticle(form.part());
+    PolicySectionPage page =
+        page(text, request.adding() ? "Add " + a : "Change " + the(a), seen, shown, more);
+    return new PolicySectionPage(
+        page.action(),
+        page.back(),
+        form.removable().map(draft::removalUrl).orElse(""),
+        page.title(),
+        page.about(),
+        page.asked(),
+        page.seen(),
+        form.rule().isPresent(),
+        form.rule()
+            .map(rule -> rule(text, rule, form.part()))
+            .orElseGet(PolicySectionPageFactory::none),
+        shown,
+        more,
+        more.stream().anyMatch(view -> !view.error().isEmpty()),
+        request.adding() ? List.of() : subsectionLinks(form),
+        page.wrong(),
+        request.adding() ? "" : notSetValue(text, form.at()),
+        exampleDeadline(form));
+  }
+
+  /** Returns a worked example of the date that the current time limit produces. */
+  private String exampleDeadline(PolicySectionForm form) {
+    return draft
+        .read()
+        .framework()
+        .flatMap(
+            framework ->
+                DeadlinePreview.of(
+                    framework,
+                    form.at(),
+                    form.rule().map(RuleForm::id).orElse(""),
+                    LocalDate.of(2026, Month.JUNE, 1)))
+        .filter(day -> form.part().equals("limit") || form.part().equals("limit keys"))
+        .orElse("");
+  }
+
+  /**
+   * Returns the "not set" value that can replace the section; empty if it already has that value.
+   */
+  private static String notSetValue(EditablePolicy text, String at) {
+    return PolicySectionForm.unsetKeyword(at)
+        .filter(nothing -> !text.layout().value(at).equals(Optional.of(nothing)))
+        .orElse("");
+  }
+
+  private static String the(String a) {
+    return a.replaceFirst("^an? ", "the ");
+  }
+
+  private PolicySectionPage page(
+      EditablePolicy text,
+      String title,
+      int seen,
+      List<PolicyFieldView> shown,
+      List<PolicyFieldView> more) {
+    String at = request.at();
+    return new PolicySectionPage(
+        request.actionUrl(draft, text),
+        chapterUrl(draft, at),
+        "",
+        title,
+        text.breadcrumb(at),
+        request.hiddenFields(),
+        draft.revisionToken(seen),
+        false,
+        none(),
+        shown,
+        more,
+        false,
+        List.of(),
+        ErrorSummary.of(wrong),
+        "",
+        "");
+  }
+
+  private PolicyFieldView.Factory maker(String at, Map<?, ?> value) {
+    return new PolicyFieldView.Factory(
+        draft,
+        at,
+        value,
+        said,
+        wrong.stream()
+            .map(
+                fieldError ->
+                    new PolicyFieldError(fieldError.control(), fieldError.reason().says()))
+            .toList());
+  }
+
+  /** Returns links to the subsections that have their own page. */
+  private List<Link> subsectionLinks(PolicySectionForm form) {
+    List<Link> links = new ArrayList<>();
+    collectSubsectionLinks(form.blanks(), form, links);
+    return links;
+  }
+
+  private void collectSubsectionLinks(
+      List<FormField> blanks, PolicySectionForm form, List<Link> links) {
+    for (FormField blank : blanks) {
+      if (blank.kind() == Kind.WHICH) {
+        PolicySectionForm.currentBranch(blank, form.value())
+            .ifPresent(branch -> collectSubsectionLinks(branch.blanks(), form, links));
+      } else if (blank.kind().isOnSeparatePage()) {
+        links.add(Link.to(blank.label(), draft.sectionUrl(form.at() + "." + blank.key(), "")));
+      }
+    }
+  }
+
+  private List<PolicyFieldView> cases(ConditionForm cases) {
+    List<PolicyFieldView> fields = new ArrayList<>();
+    PolicyFieldView.Factory maker = maker(cases.at(), Map.of());
+    fields.add(
+        maker.customField(
+            ConditionForm.HOW, "radios", "Which of the lines must hold?", COMBINATORS));
+    for (int i = 0; i < cases.lines().size() + ConditionForm.MORE; i++) {
+      List<PolicyFormOption> picks = new ArrayList<>();
+      picks.add(
+          new PolicyFormOption(
+              "", i < cases.lines().size() ? "Leave this line out" : "Nothing", ""));
+      if (i < cases.lines().size()) {
+        ConditionForm.Line line = cases.lines().get(i);
+        picks.add(
+            new PolicyFormOption(line.at().isEmpty() ? line.value() : line.at(), line.label(), ""));
+      }
+      cases.options().stream()
+          .filter(pick -> picks.stream().noneMatch(option -> option.value().equals(pick.value())))
+          .forEach(picks::add);
+      String label = i < cases.lines().size() ? "Line " + (i + 1) : "One more line";
+      fields.add(maker.customField(ConditionForm.LINE + i, "select", label, picks));
+    }
+    return fields;
+  }
+
+  private List<PolicyFieldView> word(NamedTextForm word) {
+    PolicyFieldView.Factory maker = maker(word.at(), Map.of());
+    List<PolicyFieldView> fields = new ArrayList<>();
+    if (word.asksForKey()) {
+      fields.add(
+          maker.customField(NamedTextForm.KEY, "text", "What does it stand for?", List.of()));
+    }
+    fields.add(maker.customField(NamedTextForm.WORD, "text", word.label(), List.of()));
+    return fields;
+  }
+
+  private RuleFields rule(EditablePolicy text, RuleForm rule, String part) {
+    List<PolicyFormOption> posts = text.lexicon().options(List.of("posts"), "", Map.of());
+    List<PolicyFormOption> rules =
+        new ArrayList<>(List.of(new PolicyFormOption("", "A rule of its own", "")));
+    if (PolicySectionPage.isNew(rule)) {
+      rules.addAll(text.lexicon().options(List.of("rules"), "", Map.of()));
+    }
+    return new RuleFields(
+        rule.id(),
+        said.text(RuleForm.SAYS),
+        said.text(RuleForm.SECTION),
+        said.text(RuleForm.ASSUMED),
+        rule.needed(),
+        part.equals("question")
+            ? "With this, the question has to be answered. Without it, it may be left open."
+            : "",
+        rule.others(),
+        rule.twin(),
+        PolicySectionPage.picks(
+            "f-rule-document", text.documents(), List.of(said.text(RuleForm.DOCUMENT))),
+        PolicySectionPage.picks(
+            "f-rule-level", PolicySectionPage.LEVELS, List.of(said.text(RuleForm.LEVEL))),
+        PolicySectionPage.picks("f-rule-aside", posts, said.all(RuleForm.ASIDE)),
+        rules.size() > 1
+            ? PolicySectionPage.picks("f-rule-same", rules, List.of(said.text(RuleForm.SAME)))
+            : List.of(),
+        FieldError.messageFor(PolicyFieldView.id(RuleForm.SAYS), wrong),
+        FieldError.messageFor(PolicyFieldView.id(RuleForm.DOCUMENT), wrong),
+        FieldError.messageFor(PolicyFieldView.id(RuleForm.LEVEL), wrong),
+        own(said.is(RuleForm.DOCUMENT, NewSourceDocument.OWN)),
+        said.text(NewSourceDocument.NAME),
+        FieldError.messageFor(PolicyFieldView.id(NewSourceDocument.NAME), wrong),
+        said.text(NewSourceDocument.LINK),
+        FieldError.messageFor(PolicyFieldView.id(NewSourceDocument.LINK), wrong));
+  }
+
+  private static PolicyFieldView.PickView own(boolean picked) {
+    return new PolicyFieldView.PickView(
+        "f-rule-document-own",
+        NewSourceDocument.OWN,
+        "Our own document, which is not here yet",
+        picked);
+  }
+
+  private static RuleFields none() {
+    return new RuleFields(
+        "",
+        "",
+        "",
+        "",
+        false,
+        "",
+        0,
+        "",
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        "",
+        "",
+        "",
+        own(false),
+        "",
+        "",
+        "",
+        "");
+  }
+
+  /** Returns the URL of the chapter and heading that cover a path. */
+  static String chapterUrl(OpenDraft draft, String at) {
+    return draft.chaptersUrl()
+        + draft.read().policy().stream()
+            .flatMap(policy -> policy.chapters().stream())
+            .filter(policyChapter -> SentenceView.within(at, policyChapter.at()))
+            .findFirst()
+            .map(policyChapter -> "/" + policyChapter.id() + "#" + section(policyChapter, at).id())
+            .orElse("");
+  }
+
+  private static PolicyChapter section(PolicyChapter chapter, String at) {
+    return chapter.chapters().stream()
+        .filter(below -> SentenceView.within(at, below.at()))
+        .findFirst()
+        .map(below -> section(below, at))
+        .orElse(chapter);
+  }
+}

@@ -1,0 +1,48 @@
+package org.candour.web.policy.parts;
+
+import java.util.List;
+import org.candour.config.form.EditTarget;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.PolicySectionList;
+import org.candour.web.shared.Link;
+
+/**
+ * View model of a list of policy sections, each with its own page.
+ *
+ * @param about what they belong to
+ * @param add the URL for adding one; empty if there is no form for that
+ */
+public record SectionListPage(
+    String title, String about, String back, List<LineView> lines, String add, String what) {
+  public SectionListPage {
+    lines = List.copyOf(lines);
+  }
+
+  /** One section. */
+  public record LineView(String name, String sub, String change, String removal) {}
+
+  static SectionListPage of(OpenDraft draft, EditTarget spot) {
+    EditablePolicy text = draft.read().text().orElseThrow();
+    PolicySectionList parts = PolicySectionList.of(text, spot.at());
+    return new SectionListPage(
+        parts.title(),
+        text.breadcrumb(spot.at()),
+        PolicySectionPageFactory.chapterUrl(draft, spot.at()),
+        parts.lines().stream()
+            .map(
+                line ->
+                    new LineView(
+                        line.name(),
+                        line.sub(),
+                        draft.sectionUrl(line.at(), "") + (line.alone() ? "&only=yes" : ""),
+                        line.removable() ? draft.removalUrl(line.at()) : ""))
+            .toList(),
+        parts.what().isEmpty() ? "" : draft.addUrl(spot.at()),
+        parts.what());
+  }
+
+  /** Returns the link for adding a section, shown below the list. */
+  public Link adding() {
+    return Link.to("Add " + what, add);
+  }
+}

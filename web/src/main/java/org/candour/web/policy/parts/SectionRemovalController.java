@@ -1,0 +1,139 @@
+package org.candour.web.policy.parts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.candour.casework.Casework;
+import org.candour.config.defect.FrameworkError;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.PolicySectionRemoval;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.meetings.AffectedMeetings;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
+
+/** Removes a section from the policy, after showing what refers to it. */
+@Path("p/{partnership}/policy/draft/removal")
+@Controller
+@RequestScoped
+public class SectionRemovalController {
+  /** The owner code prefixes that work lists use for each kind of responsible party. */
+  private static final Map<String, List<String>> OWNERS =
+      Map.of(
+          "bodies", List.of("body:", "chair:"),
+          "posts", List.of("post:"),
+          "agencies", List.of("agency:"),
+          "tags", List.of("tag:"));
+
+  @Inject DraftLoader door;
+  @Inject DraftSaver saver;
+  @Inject Casework casework;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response confirm(@Context UriInfo here, @Context SecurityContext security) {
+    OpenDraft draft = door.open(partnership, security);
+    return show(200, draft, new FormData(here.getQueryParameters()).text("at"), List.of());
+  }
+
+  @POST
+  public Response remove(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    OpenDraft draft = door.openForWrite(partnership, security);
+    FormData formData = new FormData(sent);
+    String at = formData.text("at");
+    int seen = DraftSaver.baseRevision(draft, formData);
+    EditablePolicy text = saver.text(draft, seen);
+    if (!text.isCollectionMember(at) && !text.layout().has(at)) {
+      throw new NotFoundException();
+    }
+    return saver.save(
+        draft,
+        formData,
+        PolicySectionRemoval.of(text, at).text(),
+        revision -> draft.sectionUrl(EditablePolicy.parentPath(at), "") + "&saved=" + revision,
+        (status, wrong) -> show(status, door.open(partnership, security), at, wrong));
+  }
+
+  private Response show(int status, OpenDraft draft, String at, List<FieldError> wrong) {
+    EditablePolicy text =
+        draft
+            .read()
+            .text()
+            .filter(editablePolicy -> !at.isEmpty() && editablePolicy.layout().has(at))
+            .orElseThrow(NotFoundException::new);
+    PolicySectionRemoval out = PolicySectionRemoval.of(text, at);
+    SectionRemovalPage page =
+        new SectionRemovalPage(
+            draft.url() + "/removal",
+            PolicySectionPageFactory.chapterUrl(draft, at),
+            at,
+            draft.revisionToken(draft.draft().draft().revision()),
+            text.breadcrumb(EditablePolicy.parentPath(at)),
+            text.describe(at),
+            out.named().stream().map(defect -> referenceLink(draft, defect)).toList(),
+            dependentCases(draft, at),
+            meetings(draft, at),
+            out.kept(),
+            out.notes(),
+            ErrorSummary.of(wrong));
+    return pages.show(
+        status, "policy/parts/removal.vm", draft.page("Take out").failing(!wrong.isEmpty()), page);
+  }
+
+  private static Link referenceLink(OpenDraft draft, FrameworkError defect) {
+    String where =
+        draft.read().text().map(text -> text.breadcrumb(defect.place().path())).orElse("");
+    return Link.to(
+        where.isEmpty() ? draft.plainChecks().message(defect) : where,
+        draft.sectionUrl(defect.place().path(), ""));
+  }
+
+  private List<Link> meetings(OpenDraft draft, String at) {
+    return AffectedMeetings.links(
+        draft.caller(),
+        casework.lists().meetings(draft.caller().who()),
+        casework.now(),
+        (body, day) -> at.equals("bodies." + body));
+  }
+
+  private List<Link> dependentCases(OpenDraft draft, String at) {
+    String kind = at.contains(".") ? at.substring(0, at.indexOf('.')) : "";
+    String id = at.substring(at.indexOf('.') + 1);
+    if (!OWNERS.containsKey(kind) || id.contains(".")) {
+      return List.of();
+    }
+    Set<String> codes =
+        OWNERS.get(kind).stream()
+            .map(code -> code + id)
+            .collect(java.util.stream.Collectors.toSet());
+    String cases = Urls.of("p", draft.caller().who().partnership().value(), "cases") + "/";
+    return casework.lists().owedBy(draft.caller().who(), codes).stream()
+        .filter(row -> !row.reference().isEmpty())
+        .map(
+            row ->
+                Link.to(
+                    "Case " + row.reference() + ": " + row.stepName(),
+                    cases + Urls.encode(row.reference())))
+        .distinct() // A step may have several deadlines.
+        .toList();
+  }
+}

@@ -1,0 +1,28 @@
+package org.candour.web.policy.parts;
+
+import java.util.List;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.shared.Link;
+
+/**
+ * View model of the consequences of removing a section.
+ *
+ * @param named the places that still refer to it
+ * @param waiting the tasks in open cases that it is responsible for
+ * @param meetings its scheduled meetings
+ * @param kept the rules that remain because other sections use them
+ * @param notes the comments in the text that are removed with it
+ */
+public record SectionRemovalPage(
+    String action,
+    String back,
+    String at,
+    String seen,
+    String about,
+    String name,
+    List<Link> named,
+    List<Link> waiting,
+    List<Link> meetings,
+    List<String> kept,
+    List<String> notes,
+    ErrorSummary wrong) {}

@@ -1,0 +1,115 @@
+package org.candour.web.policy.tasks;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.Casework;
+import org.candour.casework.command.Command;
+import org.candour.casework.opening.SetupTaskState;
+import org.candour.casework.request.Caller;
+import org.candour.config.plain.PlainPolicy;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.policy.tasks.OpenQuestions.Question;
+import org.candour.web.shared.FlashMessage;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.MenuSection;
+import org.candour.web.shared.Page;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the business unit the decisions that the policy leaves to the partnership. */
+@Path("p/{partnership}/policy/tasks")
+@Controller
+@RequestScoped
+public class SetupTasksController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response list(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+    return show(
+        200, callers.requireCaller(partnership, security), FlashMessage.textFor(done), List.of());
+  }
+
+  private Response show(int status, Caller caller, String done, List<FieldError> wrong) {
+    String base = Urls.of("p", partnership);
+    return pages.show(
+        status,
+        "policy/tasks.vm",
+        Page.of(caller, MenuSection.POLICY, "What your policy leaves to you")
+            .failing(!wrong.isEmpty())
+            .withBanner(done),
+        new SetupTasksPage(
+            base + "/policy/tasks",
+            base + "/policy",
+            List.of(
+                Link.to("Add the people of your partnership", base + "/people"),
+                Link.to("Refer your first case", base + "/refer"),
+                Link.to("Try your policy in a sandbox", base + "/sandbox")),
+            open(caller),
+            ErrorSummary.of(wrong)));
+  }
+
+  /** Leaves a choice as it is, or confirms an interpretation, which is recorded in the journal. */
+  @POST
+  public Response resolve(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    Optional<Question> question =
+        open(caller)
+            .all()
+            .filter(otherQuestion -> formData.is("question", otherQuestion.id()))
+            .findFirst();
+    if (question.filter(otherQuestion -> !otherQuestion.rule().isEmpty()).isPresent()) {
+      return OutcomePage.of(
+          casework
+              .versions()
+              .execute(
+                  caller.who(),
+                  new Command.ConfirmReading(question.get().rule()),
+                  CommandOptionFields.options(formData)),
+          done -> PageResponses.redirectTo(url(), FlashMessage.READING_CONFIRMED),
+          (status, reasons) ->
+              show(status, caller, "", reasons.stream().map(r -> FieldError.of(r, "")).toList()));
+    }
+    if (caller.closed()) {
+      return show(422, caller, "", List.of(FieldError.of(Caller.CLOSED, "")));
+    }
+    question.ifPresent(
+        otherQuestion -> casework.setupTasks().dismiss(caller.who(), otherQuestion.sentence()));
+    return PageResponses.redirectTo(url(), FlashMessage.LEFT_AS_IS);
+  }
+
+  private String url() {
+    return Urls.of("p", partnership, "policy", "tasks");
+  }
+
+  private OpenQuestions open(Caller caller) {
+    SetupTaskState left =
+        casework.setupTasks().of(caller.who()).orElseThrow(NotFoundException::new);
+    return OpenQuestions.of(PlainPolicy.of(caller.framework()), left.asItIs());
+  }
+}

@@ -1,0 +1,97 @@
+package org.candour.web.sandbox;
+
+import jakarta.annotation.Priority;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
+import jakarta.ws.rs.ext.Provider;
+import java.security.Principal;
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.store.opening.SandboxId;
+import org.candour.operating.sandbox.SandboxService;
+import org.candour.operating.sandbox.SandboxState;
+import org.candour.tenancy.PartnershipId;
+import org.candour.tenancy.PersonId;
+import org.candour.web.sandbox.note.SandboxBanner;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageResponses;
+import org.candour.web.shared.Urls;
+
+/**
+ * Within a sandbox, replaces the security context with the user's chosen persona on every page. A
+ * user with no role in the owning partnership keeps their own identity, and so has no access.
+ */
+@Provider
+@Priority(Priorities.AUTHORIZATION)
+public class SandboxImpersonationFilter implements ContainerRequestFilter {
+  /** The request attribute that holds the real user. */
+  static final String PERSON = "org.candour.sandbox.person";
+
+  @Inject SandboxService sandboxing;
+
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  HttpServletRequest http;
+
+  @Override
+  public void filter(ContainerRequestContext request) {
+    SecurityContext security = request.getSecurityContext();
+    Optional<PartnershipId> sandbox = sandbox(request);
+    if (sandbox.isEmpty() || security.getUserPrincipal() == null) {
+      return;
+    }
+    PersonId person = PageCallerResolver.person(security);
+    Optional<SandboxState> found = sandboxing.enter(sandbox.get(), person);
+    found.ifPresent(
+        state -> {
+          http.setAttribute(SandboxBanner.OF_REQUEST, state);
+          http.setAttribute(PERSON, person);
+          String page = Urls.of("p", sandbox.get().value(), "sandbox");
+          if (state.plays().isPresent()) {
+            request.setSecurityContext(impersonating(state.plays().get(), security));
+          } else if (!("/" + request.getUriInfo().getPath()).equals(page)) {
+            request.abortWith(PageResponses.redirectTo(page));
+          }
+        });
+  }
+
+  private static Optional<PartnershipId> sandbox(ContainerRequestContext request) {
+    List<String> named = request.getUriInfo().getPathParameters().get("partnership");
+    try {
+      return Optional.ofNullable(named)
+          .map(all -> new PartnershipId(all.get(0)))
+          .filter(SandboxId::isSandbox);
+    } catch (IllegalArgumentException notOne) {
+      return Optional.empty();
+    }
+  }
+
+  private static SecurityContext impersonating(PersonId persona, SecurityContext real) {
+    return new SecurityContext() {
+      @Override
+      public Principal getUserPrincipal() {
+        return persona::value;
+      }
+
+      @Override
+      public boolean isUserInRole(String role) {
+        return false;
+      }
+
+      @Override
+      public boolean isSecure() {
+        return real.isSecure();
+      }
+
+      @Override
+      public String getAuthenticationScheme() {
+        return real.getAuthenticationScheme();
+      }
+    };
+  }
+}

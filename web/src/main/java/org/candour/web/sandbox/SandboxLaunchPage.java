@@ -1,0 +1,60 @@
+package org.candour.web.sandbox;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.casework.policy.DraftView;
+import org.candour.casework.store.opening.SandboxPolicyRef;
+import org.candour.casework.store.opening.SandboxRow;
+import org.candour.operating.sandbox.SandboxState;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.shared.Urls;
+
+/**
+ * View model of the page on which a partnership manages its sandbox.
+ *
+ * @param work the URL of the newest sandbox's work list; empty if there is none
+ * @param goesBy the policy text that it uses, described
+ * @param changed whether that is a draft that has been saved again since
+ * @param draft the id of the open draft; empty if there is none
+ * @param checks the URL of that draft's checks page
+ * @param begins whether the user may open and close a sandbox
+ */
+public record SandboxLaunchPage(
+    String here,
+    String work,
+    String goesBy,
+    boolean changed,
+    String draft,
+    String checks,
+    boolean begins,
+    ErrorSummary wrong) {
+
+  static SandboxLaunchPage of(
+      String base,
+      Optional<SandboxRow> sandbox,
+      Optional<DraftView> draft,
+      boolean begins,
+      List<FieldError> wrong) {
+    return new SandboxLaunchPage(
+        base + "/sandbox",
+        sandbox.map(sandboxRow -> Urls.of("p", sandboxRow.sandbox().value(), "work")).orElse(""),
+        sandbox.map(sandboxRow -> SandboxState.describe(sandboxRow.goesBy())).orElse(""),
+        sandbox
+            .map(SandboxRow::goesBy)
+            .filter(sandboxPolicyRef -> isOlder(sandboxPolicyRef, draft))
+            .isPresent(),
+        draft.map(draftView -> draftView.draft().id()).orElse(""),
+        base + "/policy/draft/checks",
+        begins,
+        ErrorSummary.of(wrong));
+  }
+
+  private static boolean isOlder(SandboxPolicyRef text, Optional<DraftView> draft) {
+    return draft
+        .map(DraftView::draft)
+        .filter(
+            draftRow -> draftRow.id().equals(text.draft()) && draftRow.revision() > text.revision())
+        .isPresent();
+  }
+}

@@ -1,0 +1,96 @@
+package org.candour.web.scrutiny;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.candour.engine.scrutiny.ReviewFigures.Stage;
+import org.candour.scrutiny.ReviewComparison;
+import org.candour.scrutiny.ScrutinyConcern;
+import org.candour.scrutiny.SuppressibleFigure;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.Urls;
+
+/**
+ * View model of the comparison of partnerships, by kind of review.
+ *
+ * @param period the period, worded to follow "received in"
+ */
+public record PartnershipComparisonPage(
+    String period, List<Link> periods, List<String> concerns, List<Kind> kinds) {
+  public record Kind(String id, String name, List<Row> rows) {}
+
+  /**
+   * One partnership.
+   *
+   * @param few whether its figures are suppressed because it has too few reviews
+   */
+  public record Row(
+      String name,
+      String href,
+      String reviews,
+      boolean few,
+      List<String> stages,
+      List<String> found) {}
+
+  static PartnershipComparisonPage of(
+      List<ReviewComparison> all, ReportingPeriodChoice asked, List<Link> periods) {
+    Map<String, List<ReviewComparison>> byConcept =
+        new TreeMap<>(all.stream().collect(Collectors.groupingBy(ReviewComparison::concept)));
+    List<Kind> kinds = new ArrayList<>();
+    byConcept.forEach(
+        (concept, rows) ->
+            kinds.add(
+                new Kind(
+                    "kind-" + (kinds.size() + 1),
+                    capitalise(concept),
+                    rows.stream().map(r -> row(r, asked)).toList())));
+    return new PartnershipComparisonPage(
+        asked.label(),
+        periods,
+        Arrays.stream(ScrutinyConcern.values()).map(ScrutinyConcern::label).toList(),
+        kinds);
+  }
+
+  static String capitalise(String text) {
+    return text.substring(0, 1).toUpperCase(Locale.UK) + text.substring(1);
+  }
+
+  private static Row row(ReviewComparison row, ReportingPeriodChoice asked) {
+    String address = Urls.of("p", row.partnership(), "scrutiny");
+    return new Row(
+        row.name(),
+        asked.code().isEmpty() ? address : address + "?received=" + asked.code(),
+        format(row.reviews()),
+        row.reviews().suppressed(),
+        Arrays.stream(Stage.values()).map(s -> days(row, s)).toList(),
+        Arrays.stream(ScrutinyConcern.values()).map(c -> concernCount(row, c)).toList());
+  }
+
+  private static String days(ReviewComparison row, Stage stage) {
+    return Optional.ofNullable(row.stages().get(stage))
+        .map(
+            d ->
+                d.median().suppressed()
+                    ? "Not shown: reached by fewer than " + SuppressibleFigure.FEW
+                    : format(d.median()) + " (four in five within " + format(d.fourInFive()) + ")")
+        .orElse("None yet");
+  }
+
+  private static String concernCount(ReviewComparison row, ScrutinyConcern concern) {
+    return Optional.ofNullable(row.concerns().get(concern))
+        .filter(figure -> !figure.suppressed())
+        .map(PartnershipComparisonPage::format)
+        .orElse("Not shown");
+  }
+
+  private static String format(SuppressibleFigure figure) {
+    return figure.value().isPresent()
+        ? Long.toString(figure.value().getAsLong())
+        : "fewer than " + SuppressibleFigure.FEW;
+  }
+}

@@ -1,0 +1,79 @@
+package org.candour.web.scrutiny;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.casework.command.Command;
+import org.candour.form.FieldKind;
+import org.candour.form.TextInput;
+import org.candour.journal.JournalEvent.ScrutinyNoted.Note;
+import org.candour.rule.Reason;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/**
+ * The form for a scrutineer's note or an answer to a challenge. An answer names the entry that it
+ * responds to.
+ */
+record ScrutinyNoteForm(FormData said) {
+  static final String NOTE = "note";
+  private static final String PLACE = "place";
+  private static final int DIGITS = 9;
+
+  /** Returns the name of the text field. Each challenge has its own. */
+  static String textField(String place) {
+    return place.isEmpty() ? "text" : "text-" + place;
+  }
+
+  private String place() {
+    return said.text(PLACE);
+  }
+
+  private String control() {
+    return textField(place());
+  }
+
+  private Optional<Note> note() {
+    return Stream.of(Note.values()).filter(n -> code(n).equals(said.text(NOTE))).findFirst();
+  }
+
+  static String code(Note note) {
+    return note.name().toLowerCase(Locale.ROOT);
+  }
+
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>();
+    if (place().isEmpty() && note().isEmpty()) {
+      wrong.add(FieldError.input(NOTE, "Choose what kind of note it is"));
+    }
+    if (!place().matches("[0-9]{0," + DIGITS + "}")) {
+      wrong.add(FieldError.input("", "There is no such challenge in this case"));
+    }
+    String text = said.text(control());
+    if (text.isBlank()) {
+      wrong.add(
+          FieldError.input(control(), place().isEmpty() ? "Enter the note" : "Enter the answer"));
+    } else if (TextInput.length(text) > FieldKind.LONGEST_NARRATIVE) {
+      wrong.add(
+          FieldError.input(
+              control(),
+              "The text must be " + FieldKind.LONGEST_NARRATIVE + " characters or fewer"));
+    }
+    return wrong;
+  }
+
+  FieldError errors(Reason reason) {
+    return FieldError.of(
+        reason, reason.field().filter("text"::equals).isPresent() ? control() : "");
+  }
+
+  /** Builds the command. Call only if the form is valid. */
+  Command.OnCase command() {
+    String text = said.text(control());
+    return place().isEmpty()
+        ? new Command.NoteScrutiny(note().orElseThrow(), text)
+        : new Command.AnswerChallenge(Long.parseLong(place()), text);
+  }
+}

@@ -1,0 +1,155 @@
+package org.candour.web.scrutiny;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.request.Caller;
+import org.candour.criteria.Value;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent.ChallengeAnswered;
+import org.candour.journal.JournalEvent.ScrutinyNoted;
+import org.candour.journal.JournalEvent.ScrutinyNoted.Note;
+import org.candour.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question.Pick;
+import org.candour.web.meetings.ChallengeView;
+import org.candour.wording.CorrectedEntry;
+
+/**
+ * View model of a scrutineer's notes on a case.
+ *
+ * @param writes whether the user may add a note
+ */
+public record ScrutinyNotesPage(
+    CaseHeader head,
+    String action,
+    List<NoteView> notes,
+    boolean writes,
+    List<Pick> kinds,
+    String kindError,
+    String text,
+    String textError,
+    String key,
+    ErrorSummary wrong) {
+
+  /**
+   * One note.
+   *
+   * @param field the name of its answer field; empty if the user may not answer it
+   */
+  public record NoteView(
+      long place,
+      String kind,
+      String colour,
+      String by,
+      String when,
+      String text,
+      List<AnswerView> answers,
+      boolean open,
+      String field,
+      String draft,
+      String error) {}
+
+  /** The partnership's answer to a challenge. */
+  public record AnswerView(String by, String when, String text) {}
+
+  static ScrutinyNotesPage of(
+      CaseView view, Caller caller, FormData formData, List<FieldError> wrong) {
+    return new ScrutinyNotesPage(
+        CaseHeader.of(view, "/scrutiny"),
+        CaseHeader.url(caller, view.reference()) + "/scrutiny",
+        view.history().stream().flatMap(e -> note(e, view, formData, wrong)).toList(),
+        caller.scrutinises(),
+        Stream.of(Note.values())
+            .map(
+                n ->
+                    new Pick(
+                        ScrutinyNoteForm.code(n),
+                        label(n),
+                        formData.is(ScrutinyNoteForm.NOTE, ScrutinyNoteForm.code(n))))
+            .toList(),
+        FieldError.messageFor(ScrutinyNoteForm.NOTE, wrong),
+        formData.text(ScrutinyNoteForm.textField("")),
+        FieldError.messageFor(ScrutinyNoteForm.textField(""), wrong),
+        CommandOptionFields.of(formData, false, "", wrong).key(),
+        ErrorSummary.of(wrong));
+  }
+
+  private static String label(Note note) {
+    return switch (note) {
+      case OBSERVATION -> "Observation";
+      case CHALLENGE -> "Challenge";
+      case FINDING -> "Finding";
+    };
+  }
+
+  private static String colour(Note note) {
+    return switch (note) {
+      case OBSERVATION -> "grey";
+      case CHALLENGE -> "orange";
+      case FINDING -> "purple";
+    };
+  }
+
+  private static Stream<NoteView> note(
+      JournalEntry entry, CaseView view, FormData formData, List<FieldError> wrong) {
+    if (!(entry.what() instanceof ScrutinyNoted noted)) {
+      return Stream.empty();
+    }
+    List<AnswerView> answers =
+        view.history().stream().flatMap(e -> answer(e, entry.place(), view)).toList();
+    boolean withdrawn = new CorrectedEntry(entry, view.history()).withdrawn();
+    boolean open = noted.note() == Note.CHALLENGE && answers.isEmpty() && !withdrawn;
+    String field =
+        open && ChallengeView.mayAnswer(view)
+            ? ScrutinyNoteForm.textField(Long.toString(entry.place()))
+            : "";
+    return Stream.of(
+        new NoteView(
+            entry.place(),
+            label(noted.note()) + (withdrawn ? ", withdrawn" : ""),
+            withdrawn ? "grey" : colour(noted.note()),
+            by(entry, view),
+            LondonTime.format(entry.stamp().recorded()),
+            text(noted.answers()),
+            answers,
+            open,
+            field,
+            field.isEmpty() ? "" : formData.text(field),
+            field.isEmpty() ? "" : FieldError.messageFor(field, wrong)));
+  }
+
+  private static Stream<AnswerView> answer(JournalEntry entry, long place, CaseView view) {
+    return Optional.of(entry.what())
+        .filter(ChallengeAnswered.class::isInstance)
+        .map(ChallengeAnswered.class::cast)
+        .filter(challengeAnswered -> challengeAnswered.place() == place)
+        .map(
+            challengeAnswered ->
+                new AnswerView(
+                    by(entry, view),
+                    LondonTime.format(entry.stamp().recorded()),
+                    text(challengeAnswered.answers())))
+        .stream();
+  }
+
+  private static String by(JournalEntry entry, CaseView view) {
+    String person = entry.stamp().by().person().value();
+    return view.names().getOrDefault(person, "Somebody who is no longer known here")
+        + ", "
+        + entry.stamp().by().capacity();
+  }
+
+  private static String text(Map<String, Value> answers) {
+    Value value = answers.get(ScrutinyNoted.TEXT);
+    return value != null && value.open() instanceof Value.Text text
+        ? text.text()
+        : "This text has been erased.";
+  }
+}

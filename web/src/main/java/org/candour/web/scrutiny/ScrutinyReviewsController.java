@@ -1,0 +1,57 @@
+package org.candour.web.scrutiny;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.time.LocalDate;
+import java.util.List;
+import org.candour.casework.request.Caller;
+import org.candour.edge.RateLimit;
+import org.candour.edge.RateLimited;
+import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.scrutiny.ScrutinyStatisticsService;
+import org.candour.time.LondonTime;
+import org.candour.web.shared.Link;
+import org.candour.web.shared.PageCallerResolver;
+import org.candour.web.shared.PageClock;
+import org.candour.web.shared.PageResponses;
+
+/** Lists the reviews behind a partnership's figures. */
+@Path("p/{partnership}/scrutiny")
+@Controller
+@RequestScoped
+public class ScrutinyReviewsController {
+  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock now;
+
+  /** Shows the list to the scrutineer or the business unit. */
+  @GET
+  @RateLimited(RateLimit.COMPARISON)
+  public Response reviews(
+      @PathParam("partnership") String partnership,
+      @QueryParam("received") @DefaultValue("") String received,
+      @QueryParam("show") @DefaultValue("") String show,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    LocalDate today = LondonTime.dayOf(now.instant());
+    ReportingPeriodChoice asked = ReportingPeriodChoice.of(received, today);
+    List<ReviewFigures> all =
+        scrutiny.reviews(caller.who(), asked.period()).orElseThrow(NotFoundException::new);
+    List<Link> periods = asked.links(ScrutinyUrls.reviews(caller), today);
+    return pages.show(
+        "scrutiny/reviews.vm",
+        ScrutinyUrls.page(caller, "Scrutiny"),
+        ScrutinyReviewsPage.of(all, caller, asked, periods, show));
+  }
+}

@@ -1,0 +1,364 @@
+package org.candour.web;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.body.Actor;
+import org.candour.body.AttendanceClass;
+import org.candour.body.MeetingMode;
+import org.candour.body.Seat;
+import org.candour.body.appointment.Appointment;
+import org.candour.body.appointment.Appointments;
+import org.candour.body.appointment.HoldsPost;
+import org.candour.body.appointment.HoldsSeat;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.command.TenantUser;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.casework.request.Caller;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.criteria.Value;
+import org.candour.engine.Engine;
+import org.candour.engine.access.PaperStatus;
+import org.candour.engine.access.VisibleCase;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.progress.Assessment;
+import org.candour.engine.progress.CaseFile;
+import org.candour.engine.ruling.Proposal;
+import org.candour.engine.ruling.Ruling;
+import org.candour.form.Field;
+import org.candour.form.PathwayQuestion;
+import org.candour.framework.Framework;
+import org.candour.framework.FrameworkHistory;
+import org.candour.journal.EntryBasis;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.journal.JournalSubject;
+import org.candour.pathway.Owner;
+import org.candour.pathway.ReviewType;
+import org.candour.pathway.Step;
+import org.candour.tenancy.PersonId;
+import org.candour.time.AtInstant;
+import org.candour.time.OnDate;
+import org.candour.time.WorkingCalendar;
+
+/**
+ * Test fixture for rendering pages: a fictional case under any framework, with every post and seat
+ * filled.
+ */
+public final class CasePageFixture {
+  public static final Instant NOW = Instant.parse("2026-03-16T10:00:00Z");
+  private static final Instant THEN = Instant.parse("2026-03-02T09:00:00Z");
+  private static final WorkingCalendar CALENDAR = BankHolidays.of("england-and-wales");
+  private static final PersonId TEAM = new PersonId("team-member");
+
+  public final Framework framework;
+  public final ReviewType type;
+  private final List<Appointment> appointments = new ArrayList<>();
+  private final List<JournalEntry> journal = new ArrayList<>();
+  private final Map<String, List<JournalEntry>> bodies = new HashMap<>();
+
+  private CasePageFixture(Framework framework, ReviewType type) {
+    this.framework = framework;
+    this.type = type;
+    framework
+        .posts()
+        .values()
+        .forEach(post -> appoint(TEAM, post.agency().orElse("team"), new HoldsPost(post.id())));
+    framework.bodies().values().forEach(c -> c.body().seats().forEach(s -> seat(c.body().id(), s)));
+  }
+
+  /** Creates the case, or returns empty if no set of facts lets this review type begin. */
+  public static Optional<CasePageFixture> of(Framework framework, ReviewType type) {
+    for (int option = 0; option < 4; option++) {
+      for (boolean yes : new boolean[] {true, false}) {
+        CasePageFixture scenes = new CasePageFixture(framework, type);
+        if (scenes.refer(option, yes)) {
+          return Optional.of(scenes);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void appoint(
+      PersonId person, String agency, org.candour.body.appointment.Holding holding) {
+    appointments.add(
+        new Appointment(person, agency, holding, LocalDate.of(2010, 1, 1), Optional.empty()));
+  }
+
+  private void seat(String body, Seat seat) {
+    String agency = seat.agency().orElse(framework.agencies().keySet().iterator().next());
+    appoint(new PersonId("seat-" + seat.id()), agency, new HoldsSeat(body, seat.id()));
+    seat.posts().stream()
+        .findFirst()
+        .ifPresent(post -> appoint(new PersonId("seat-" + seat.id()), agency, new HoldsPost(post)));
+  }
+
+  private boolean refer(int option, boolean yes) {
+    Map<String, Value> facts = new LinkedHashMap<>();
+    framework.facts().values().forEach(f -> facts.put(f.id(), sampleValue(f, option, yes)));
+    String agency = framework.agencies().keySet().iterator().next();
+    Map<String, Value> answers = answers(type.referral().asks(), option, yes);
+    return tryAppend(
+        THEN,
+        new JournalEvent.CaseOpened("T-2026-0001"),
+        new JournalEvent.FactsRecorded(facts),
+        new JournalEvent.ReviewOpened("review-1", type.id(), agency, answers));
+  }
+
+  public static Map<String, Value> answers(List<PathwayQuestion> asks, int option, boolean yes) {
+    Map<String, Value> answers = new LinkedHashMap<>();
+    asks.forEach(a -> answers.put(a.field().id(), sampleValue(a.field(), option, yes)));
+    return answers;
+  }
+
+  private static Value sampleValue(Field field, int option, boolean yes) {
+    return switch (field.kind()) {
+      case YES_NO -> new Value.YesNo(yes);
+      case CHOICE ->
+          new Value.Choice(field.options().get(Math.min(option, field.options().size() - 1)).id());
+      case DAY -> new Value.Moment(new OnDate(LocalDate.of(2026, 2, 27)));
+      case MOMENT -> new Value.Moment(new AtInstant(Instant.parse("2026-02-27T14:30:00Z")));
+      case NUMBER -> new Value.Whole(3);
+      case TEXT, NARRATIVE -> new Value.Text("Invented <b>words</b> & \"more\"");
+      case GROUP, CHRONOLOGY -> new Value.Rows(List.of(entry(field, option, yes)));
+    };
+  }
+
+  private static Map<String, Value> entry(Field group, int option, boolean yes) {
+    Map<String, Value> entry = new LinkedHashMap<>();
+    group
+        .parts()
+        .forEach(
+            groupSubfield ->
+                entry.put(
+                    groupSubfield.field().id(), sampleValue(groupSubfield.field(), option, yes)));
+    return entry;
+  }
+
+  private boolean tryAppend(Instant at, JournalEvent... what) {
+    Ruling ruling = Engine.validate(caseFile(), proposal(at, Arrays.asList(what)));
+    if (ruling instanceof Ruling.Admitted admitted) {
+      journal.addAll(admitted.entries());
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * Returns one fictional case for each review type of each bundled framework that lets one begin.
+   */
+  public static Stream<CasePageFixture> all() {
+    return BundledFrameworks.all().values().stream()
+        .flatMap(f -> f.reviews().values().stream().flatMap(t -> of(f, t).stream()));
+  }
+
+  @Override
+  public String toString() {
+    return framework.name() + ", " + type.name();
+  }
+
+  /** Completes every step that needs no choice, so that pages show steps in every state. */
+  public CasePageFixture advance() {
+    tryAppend(
+        THEN,
+        new JournalEvent.AgenciesNamed(
+            "review-1", Set.copyOf(framework.agencies().keySet().stream().limit(3).toList())));
+    for (Step step : type.steps()) {
+      if (step instanceof Step.Obligation duty
+          && !(step.owner() instanceof Owner.EachInvolvedAgency)) {
+        Optional<String> answer = duty.answers().stream().map(o -> o.id()).findFirst();
+        Map<String, Value> answers = answers(duty.asks(), 0, true);
+        tryAppend(
+            THEN.plusSeconds(3600),
+            new JournalEvent.StepDone("review-1", step.id(), Optional.empty(), answer, answers));
+      }
+    }
+    return this;
+  }
+
+  /** Also records these events, as the business unit. */
+  public CasePageFixture with(JournalEvent... what) {
+    if (!tryAppend(NOW, what)) {
+      throw new IllegalArgumentException(Arrays.toString(what));
+    }
+    return this;
+  }
+
+  /** Checks whether any step could be done without a choice or a meeting. */
+  public boolean anyDone() {
+    return view().assessment().reviews().get(0).steps().stream()
+        .anyMatch(s -> s.state() == org.candour.engine.progress.StepStatus.State.MET);
+  }
+
+  private static Proposal proposal(Instant at, List<JournalEvent> what) {
+    return new Proposal(
+        what,
+        new AtInstant(at),
+        at,
+        new Actor(TEAM, "Business unit"),
+        EntryBasis.ACT,
+        Optional.empty());
+  }
+
+  private CaseFile caseFile() {
+    return new CaseFile(
+        JournalSubject.ofCase("case"),
+        journal,
+        new FrameworkHistory(List.of(framework)),
+        CALENDAR,
+        new Appointments(appointments));
+  }
+
+  /**
+   * Returns the case as the holder of this seat sees it, or as an outsider does if the seat is
+   * vacant.
+   */
+  public CaseView seenFrom(String seat) {
+    VisibleCase visible =
+        Engine.visibleTo(
+            caseFile(), Engine.assess(caseFile(), NOW, NOW), new PersonId("seat-" + seat));
+    return view(visible.journal(), visible.papers());
+  }
+
+  /** Returns the whole case, as the business unit sees it. */
+  public CaseView view() {
+    return view(
+        journal, Engine.visibleTo(caseFile(), Engine.assess(caseFile(), NOW, NOW), TEAM).papers());
+  }
+
+  private CaseView view(List<JournalEntry> history, List<PaperStatus> papers) {
+    return view(caller(), history, papers);
+  }
+
+  /** Returns the whole case, as shown on a page for this caller. */
+  public CaseView view(Caller caller) {
+    return view(caller, journal, List.of());
+  }
+
+  private CaseView view(Caller caller, List<JournalEntry> history, List<PaperStatus> papers) {
+    return new CaseView(
+        caller,
+        "case",
+        "T-2026-0001",
+        "Child <F>",
+        framework,
+        Engine.assess(caseFile(), NOW, NOW),
+        history,
+        List.of(),
+        Map.of("team-member", "A. O'Neill"),
+        List.of(),
+        List.of(),
+        Set.of(),
+        Set.of(),
+        papers,
+        List.of(),
+        new CaseView.AccessManagement(false, 0),
+        "tag");
+  }
+
+  public Caller caller() {
+    return new Caller(
+        new TenantUser(framework.partnership(), TEAM),
+        "A. O'Neill",
+        List.of("Business unit"),
+        Set.of(framework.agencies().keySet().iterator().next()),
+        true,
+        false,
+        framework);
+  }
+
+  /** The steps that a body decides. */
+  public List<Step.Decision> decidedByBodies() {
+    return type.steps().stream()
+        .filter(s -> s instanceof Step.Decision && s.owner() instanceof Owner.OfBody)
+        .map(Step.Decision.class::cast)
+        .toList();
+  }
+
+  /** Creates a meeting with this decision on its agenda and every second seat filled. */
+  public MeetingView meeting(Step.Decision step) {
+    String body = ((Owner.OfBody) step.owner()).body();
+    List<JournalEvent> what = new ArrayList<>();
+    what.add(new JournalEvent.MeetingCalled("m1", new AtInstant(NOW), MeetingMode.IN_ROOM));
+    what.add(new JournalEvent.ItemListed("m1", "i1", "case", "review-1", step.id()));
+    List<Seat> seats = framework.body(body).orElseThrow().seats();
+    bodies.remove(body);
+    Ruling ruling = Engine.validate(bodyFile(body), proposal(NOW, what));
+    if (ruling instanceof Ruling.Refused refused) {
+      throw new AssertionError(this + ": " + refused.reasons());
+    }
+    bodies.put(body, new ArrayList<>(((Ruling.Admitted) ruling).entries()));
+    for (int i = 0; i < seats.size(); i += 2) {
+      arrive(body, seats.get(i));
+    }
+    MeetingStatus standing = Engine.assess(bodyFile(body), "m1", NOW).orElseThrow();
+    List<MeetingView.Candidate> candidates =
+        seats.stream()
+            .map(
+                s ->
+                    new MeetingView.Candidate(
+                        "seat-" + s.id(),
+                        "Person of " + s.name(),
+                        "Agency",
+                        List.of(s.name()),
+                        "Post"))
+            .toList();
+    return new MeetingView(
+        caller(),
+        framework,
+        standing,
+        seats,
+        candidates,
+        Map.of(
+            "case",
+            new MeetingView.CaseLabel(
+                "T-2026-0001", "Child <F>", step.options(), step.name(), true, List.of())),
+        Map.of(),
+        bodies.get(body),
+        "tag",
+        Engine.agenda(framework, body, standing.startsAt().day()),
+        Optional.empty(),
+        false,
+        Map.of());
+  }
+
+  private void arrive(String body, Seat seat) {
+    PersonId person = new PersonId("seat-" + seat.id());
+    JournalEvent arrived =
+        new JournalEvent.Arrived(
+            "m1",
+            person,
+            seat.agency(),
+            Optional.empty(),
+            AttendanceClass.MEMBER,
+            MeetingMode.REMOTE);
+    if (Engine.validate(bodyFile(body), proposal(NOW, List.of(arrived)))
+        instanceof Ruling.Admitted admitted) {
+      bodies.computeIfAbsent(body, b -> new ArrayList<>()).addAll(admitted.entries());
+    }
+  }
+
+  private BodyFile bodyFile(String body) {
+    Assessment assessment = Engine.assess(caseFile(), NOW, NOW);
+    return new BodyFile(
+        body,
+        bodies.getOrDefault(body, List.of()),
+        new FrameworkHistory(List.of(framework)),
+        CALENDAR,
+        new Appointments(appointments),
+        Map.of(
+            "case",
+            new BodyFile.CaseSummary(assessment.facts(), Map.of("review-1", framework.version()))));
+  }
+}

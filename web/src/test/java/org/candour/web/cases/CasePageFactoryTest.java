@@ -1,0 +1,424 @@
+package org.candour.web.cases;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.cases.PaperView;
+import org.candour.casework.request.Caller;
+import org.candour.casework.request.ListRows;
+import org.candour.casework.store.ReadKind;
+import org.candour.engine.access.MergedTable;
+import org.candour.engine.access.PaperSource;
+import org.candour.engine.access.PaperStatus;
+import org.candour.pathway.Owner;
+import org.candour.pathway.Step;
+import org.candour.time.AtInstant;
+import org.candour.time.OnDate;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.shared.Link;
+import org.candour.wording.FrameworkNames;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("The pages of a case")
+class CasePageFactoryTest {
+  @Test
+  void are_tested_with_a_case_of_every_bundled_framework() {
+    assertTrue(CasePageFixture.all().map(s -> s.framework.name()).distinct().count() >= 4);
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_a_case_under_any_framework(CasePageFixture scenes) {
+    String begun = casePage(scenes);
+    assertTrue(begun.contains("Child &lt;F&gt;"), begun);
+    assertFalse(begun.contains("Invented <b>"), begun);
+    String further = stepsPage(scenes.advance());
+    assertEquals(scenes.anyDone(), further.contains("What has been done"), further);
+  }
+
+  /** Emails, work lists and API clients link to these anchors. */
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void keep_the_anchors_that_links_point_to(CasePageFixture scenes) {
+    CaseView view = scenes.advance().view();
+    String page = casePage(scenes, view);
+    assertTrue(page.contains("id=\"review-review-1\"><a"), page);
+    assertTrue(page.contains("/steps#review-review-1\""), page);
+    assertTrue(page.contains("id=\"deadlines-review-1\""), page);
+    assertTrue(page.contains("id=\"entry-" + view.history().size() + "\""), page);
+    assertTrue(stepsPage(scenes).contains("id=\"review-review-1\""), page);
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_the_known_facts_and_test_results(CasePageFixture scenes) {
+    CaseView view = scenes.view();
+    KnownFactsPage known = KnownFactsPage.of(view);
+    String page = TestPageRenderer.page("cases/known.vm", CaseHeader.subpage(view, "Known"), known);
+    assertTrue(known.facts().size() > 3, page);
+    assertEquals(!known.reviews().isEmpty(), page.contains("How the tests stand"), page);
+    String meetings =
+        TestPageRenderer.page(
+            "cases/meetings.vm", CaseHeader.subpage(view, "Meetings"), MeetingLine.of(view));
+    assertEquals(view.meetings().isEmpty(), meetings.contains("on no agenda yet"), meetings);
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_the_whole_history(CasePageFixture scenes) {
+    CaseView view = scenes.advance().view();
+    HistoryPage page =
+        new HistoryPage(CaseHeader.of(view, "/history"), new CasePageFactory(view).events());
+    String html =
+        TestPageRenderer.page("cases/history.vm", CaseHeader.subpage(view, "History"), page);
+    assertTrue(html.contains("Referred: " + scenes.type.name()), html);
+    assertFalse(html.contains(">Recorded<"), html);
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void draw_the_timeline_and_say_the_same_as_a_table(CasePageFixture scenes) {
+    CaseView view = scenes.advance().view();
+    TimelinePage page = TimelinePage.of(view, CaseHeader.of(view, "/timeline"));
+    String html =
+        TestPageRenderer.page("cases/timeline.vm", CaseHeader.subpage(view, "Timeline"), page);
+    assertTrue(page.drawn() == html.contains("<svg class=\"app-gantt\""), html);
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void say_who_has_opened_it_in_what_capacity_and_who_was_refused(CasePageFixture scenes) {
+    CaseView view = scenes.view();
+    Instant at = Instant.parse("2026-01-14T09:15:00Z");
+    String html =
+        TestPageRenderer.page(
+            "cases/readings.vm",
+            CaseHeader.subpage(view, "Readings"),
+            CaseAccessLogPage.of(
+                CaseHeader.of(view, "/readings"),
+                new ListRows.Page<>(
+                    List.of(
+                        new ListRows.AccessLogRow(
+                            at, "A. <O'Neill>", "Clerk", ReadKind.PAPER, "Minutes <1>", false),
+                        new ListRows.AccessLogRow(at, "Nobody here", "", ReadKind.CASE, "", true)),
+                    1,
+                    25,
+                    60)));
+    assertTrue(html.contains("A. &lt;O&#39;Neill&gt;<span class=\"app-sub\">Clerk</span>"), html);
+    assertTrue(html.contains("A paper of it: Minutes &lt;1&gt;</td>"), html);
+    assertTrue(html.contains("14 January 2026 at 9:15am"), html);
+    assertEquals(1, html.split("Refused", -1).length - 1, html);
+    assertTrue(html.contains("/readings?page=2"), html);
+  }
+
+  /** Returns the page's text about the paper with this name. */
+  private static String line(String name, String page) {
+    int from = page.lastIndexOf("<li>", page.indexOf(">" + name + "<"));
+    return page.substring(from, page.indexOf("</li>", from));
+  }
+
+  @Test
+  void list_the_papers_of_a_review_and_say_of_each_for_whom_it_is() {
+    List<CasePageFixture> withPapers = restricted().toList();
+    assertFalse(withPapers.isEmpty());
+    for (CasePageFixture scenes : withPapers) {
+      PaperStatus paper = scenes.view().papers().get(0);
+      String name = paper.paper().name();
+      String open = line(name, papersPage(scenes.view()));
+      assertTrue(open.contains("You may see it"), open);
+      assertFalse(open.contains("Restricted"), open);
+      String restricted = line(name, papersPage(scenes.seenFrom("no-such-seat")));
+      assertFalse(restricted.contains("You may see it"), restricted);
+      for (String page : List.of(open, restricted)) {
+        assertTrue(page.contains(">" + paper.paper().name() + "<"), page);
+        assertTrue(page.contains("Drawn from: " + paper.drawnFrom().get(0)), page);
+        assertTrue(page.contains("Who may see it: " + paper.seenBy().get(0)), page);
+        assertTrue(page.contains("#rule-" + paper.paper().rule().id().value()), page);
+      }
+      String address = "/reviews/" + paper.review() + "/papers/" + paper.paper().id() + "\"";
+      assertTrue(open.contains(address), open);
+      assertFalse(restricted.contains(address), "what is not shown is no link");
+      assertTrue(restricted.contains("Restricted"), restricted);
+      assertTrue(restricted.contains("It is not shown to you"), restricted);
+    }
+  }
+
+  private static String paper(
+      CaseView view, List<PaperSource> drawn, @Nullable MergedTable merged) {
+    PaperStatus paperStatus = view.papers().get(0);
+    PaperView paper =
+        new PaperView(view, Optional.of(paperStatus), drawn, false, Optional.ofNullable(merged));
+    return TestPageRenderer.page(
+        "cases/paper.vm",
+        CaseHeader.subpage(view, paperStatus.paper().name()),
+        PaperPage.of(paper, paperStatus, CaseHeader.of(view, "/papers")));
+  }
+
+  private static CasePageFixture withPapers() {
+    return restricted().findFirst().orElseThrow();
+  }
+
+  /**
+   * Returns the cases whose first paper is restricted to some of the users who can access the case.
+   */
+  private static Stream<CasePageFixture> restricted() {
+    return CasePageFixture.all()
+        .filter(
+            scenes ->
+                scenes.view().papers().stream()
+                    .limit(1)
+                    .noneMatch(paper -> paper.seenBy().isEmpty()))
+        .filter(
+            s ->
+                s.seenFrom("no-such-seat").papers().stream()
+                    .findFirst()
+                    .filter(paperStatus -> !paperStatus.against().isEmpty())
+                    .isPresent());
+  }
+
+  @Test
+  void show_what_a_paper_is_drawn_from_with_whose_it_is_and_when_it_was_given() {
+    CasePageFixture scenes = withPapers();
+    PaperSource given =
+        new PaperSource(
+            3,
+            "returns",
+            "Information <returned>",
+            Optional.empty(),
+            new OnDate(LocalDate.of(2026, 1, 14)),
+            Optional.of("Nothing <held>"),
+            List.of(new PaperSource.Line("What is held?", "Two <notes>.")));
+    String page = paper(scenes.view(), List.of(given), null);
+    assertTrue(page.contains("Information &lt;returned&gt;</h2>"), page);
+    assertTrue(page.contains("14 January 2026"), page);
+    assertTrue(page.contains("Two &lt;notes&gt;."), page);
+    assertTrue(page.contains("Nothing &lt;held&gt;"), page);
+    assertFalse(page.contains("Some of what it is drawn from is not shown to you"), page);
+    assertTrue(page.contains("That you opened it is recorded."), page);
+    assertTrue(paper(scenes.view(), List.of(), null).contains("Nothing has been given for it"));
+  }
+
+  @Test
+  void show_entries_in_one_order_as_a_table_with_the_agency_of_each() {
+    CasePageFixture scenes = withPapers();
+    String agency = scenes.view().framework().agencies().keySet().iterator().next();
+    MergedTable merged =
+        new MergedTable(
+            List.of("Date", "What happened"),
+            0,
+            2,
+            List.of(
+                new MergedTable.Line(
+                    Optional.of(agency),
+                    Optional.of(new OnDate(LocalDate.of(2026, 1, 14))),
+                    List.of("14 January 2026", "A <call>."))));
+    PaperSource none =
+        new PaperSource(
+            3,
+            "returns",
+            "Returned",
+            Optional.of(agency),
+            new OnDate(LocalDate.of(2026, 1, 15)),
+            Optional.of("Not <involved>"),
+            List.of());
+    String page = paper(scenes.view(), List.of(none), merged);
+    assertTrue(page.contains("2 answers hold no entries"), page);
+    assertTrue(page.contains("Not &lt;involved&gt;"), page);
+    assertTrue(page.contains(">What happened</th>"), page);
+    assertTrue(page.contains(">A &lt;call&gt;.</td>"), page);
+    assertTrue(page.indexOf(">Date</th>") < page.indexOf(">Agency</th>"), page);
+    assertTrue(page.indexOf(">Agency</th>") < page.indexOf(">What happened</th>"), page);
+    assertTrue(
+        page.contains(FrameworkNames.agency(scenes.view().framework(), agency) + "</td>"), page);
+  }
+
+  @Test
+  void say_of_a_paper_that_is_for_others_whose_it_is_and_show_nothing_of_it() {
+    CasePageFixture scenes = withPapers();
+    CaseView view = scenes.seenFrom("no-such-seat");
+    String page = paper(view, List.of(), null);
+    assertTrue(page.contains("This paper is not shown to you. Who may see it: "), page);
+    assertTrue(page.contains("Ask the business unit if you need to see it."), page);
+    assertFalse(page.contains("Put together now"), page);
+  }
+
+  @Test
+  void mark_a_paper_that_is_a_draft_and_say_until_when() {
+    CasePageFixture scenes =
+        CasePageFixture.all().filter(s -> !s.view().papers().isEmpty()).findFirst().orElseThrow();
+    CaseView view = scenes.view();
+    assertFalse(papersPage(view).contains("<strong>Draft</strong>"));
+    PaperStatus paperStatus = view.papers().get(0);
+    PaperStatus draft =
+        new PaperStatus(
+            paperStatus.review(),
+            paperStatus.paper(),
+            paperStatus.drawnFrom(),
+            paperStatus.seenBy(),
+            Optional.of("“Sign-off”"),
+            paperStatus.against());
+    CaseView drafted =
+        new CaseView(
+            view.caller(),
+            view.id(),
+            view.reference(),
+            view.title(),
+            view.framework(),
+            view.assessment(),
+            view.history(),
+            view.meetings(),
+            view.names(),
+            view.unseen(),
+            view.withheld(),
+            view.partly(),
+            view.answered(),
+            List.of(draft),
+            view.toDeclare(),
+            view.keeping(),
+            view.tag());
+    String page = papersPage(drafted);
+    assertTrue(page.contains("<strong>Draft</strong> until “Sign-off” is done."), page);
+  }
+
+  private static CaseView meeting(CaseView view, Step.Decision step, Instant starts) {
+    Owner.OfBody body = (Owner.OfBody) step.owner();
+    return new CaseView(
+        view.caller(),
+        view.id(),
+        view.reference(),
+        view.title(),
+        view.framework(),
+        view.assessment(),
+        view.history(),
+        List.of(
+            new CaseView.MeetingLink(
+                body.body(),
+                body.name(),
+                "m1",
+                "i1",
+                "review-1",
+                step.id(),
+                new AtInstant(starts),
+                Optional.empty())),
+        view.names(),
+        view.unseen(),
+        view.withheld(),
+        view.partly(),
+        view.answered(),
+        view.papers(),
+        view.toDeclare(),
+        view.keeping(),
+        view.tag());
+  }
+
+  /** A case with a decision that needs a meeting, and the text that prompts for it. */
+  private record ToMeet(CasePageFixture scenes, Step.Decision step) {
+    String asked() {
+      return "Set the meeting for: " + step.name().replace("'", "&#39;") + "<";
+    }
+  }
+
+  @Test
+  void say_what_is_next_once_the_meeting_is_set() {
+    ToMeet toMeet =
+        CasePageFixture.all()
+            .map(CasePageFixture::advance)
+            .flatMap(scenes -> scenes.decidedByBodies().stream().map(s -> new ToMeet(scenes, s)))
+            .filter(otherToMeet -> casePage(otherToMeet.scenes()).contains(otherToMeet.asked()))
+            .findFirst()
+            .orElseThrow();
+    CaseView view = toMeet.scenes().view();
+    String ahead =
+        casePage(
+            toMeet.scenes(),
+            meeting(view, toMeet.step(), CasePageFixture.NOW.plus(Duration.ofDays(3))));
+    assertFalse(ahead.contains(toMeet.asked()), ahead);
+    assertTrue(ahead.contains("Get ready for the meeting on: "), ahead);
+    assertTrue(ahead.contains(((Owner.OfBody) toMeet.step().owner()).body() + "/m1\""), ahead);
+    String held =
+        casePage(
+            toMeet.scenes(),
+            meeting(view, toMeet.step(), CasePageFixture.NOW.minus(Duration.ofDays(3))));
+    assertTrue(held.contains("Record what was decided: "), held);
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void lead_to_the_papers_and_packs_whatever_the_framework_draws_up(CasePageFixture scenes) {
+    assertTrue(casePage(scenes).contains("/papers\">Papers and packs</a>"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void offer_the_access_log_to_those_who_oversee_it(CasePageFixture scenes) {
+    Caller unit = scenes.caller();
+    assertTrue(tabs(scenes, unit).contains("Who has opened it"));
+    assertTrue(tabs(scenes, caller(unit, true)).contains("Who has opened it"));
+    assertFalse(tabs(scenes, caller(unit, false)).contains("Who has opened it"));
+  }
+
+  @Test
+  void lead_the_business_unit_to_the_agencies_while_none_is_asked() {
+    List<String> pages =
+        CasePageFixture.all()
+            .map(CasePageFactoryTest::casePage)
+            .filter(page -> page.contains("None has been asked yet"))
+            .toList();
+    assertFalse(pages.isEmpty());
+    pages.forEach(
+        page ->
+            assertTrue(page.contains("/reviews/review-1/agencies\">Ask the agencies</a>"), page));
+  }
+
+  private static List<String> tabs(CasePageFixture scenes, Caller caller) {
+    return CaseHeader.of(scenes.view(caller), "").tabs().stream().map(Link::text).toList();
+  }
+
+  private static Caller caller(Caller like, boolean oversees) {
+    return new Caller(
+        like.who(),
+        like.name(),
+        like.capacities(),
+        like.agencies(),
+        false,
+        oversees,
+        like.framework());
+  }
+
+  private static String casePage(CasePageFixture scenes) {
+    return casePage(scenes, scenes.view());
+  }
+
+  private static String casePage(CasePageFixture scenes, CaseView view) {
+    return TestPageRenderer.page(
+        "cases/case.vm",
+        CaseHeader.page(scenes.caller(), view.title()),
+        new CaseOverviewBuilder(view).page(true));
+  }
+
+  private static String stepsPage(CasePageFixture scenes) {
+    CaseView view = scenes.view();
+    return TestPageRenderer.page(
+        "cases/steps.vm", CaseHeader.subpage(view, "Steps"), new CasePageFactory(view).steps());
+  }
+
+  private static String papersPage(CaseView view) {
+    return TestPageRenderer.page(
+        "cases/papers.vm",
+        CaseHeader.subpage(view, "Papers"),
+        new CasePageFactory(view).steps("/papers"));
+  }
+}

@@ -1,0 +1,60 @@
+package org.candour.web.cases.referral;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.time.Duration;
+import java.time.Instant;
+import org.candour.casework.cases.CaseView;
+import org.candour.journal.JournalEntry;
+import org.candour.journal.JournalEvent;
+import org.candour.web.PathwayCaseFixture;
+import org.candour.web.form.FormData;
+import org.candour.web.shared.FlashMessage;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The same referral, sent again")
+class ReferralDeduplicatorTest {
+  private static final Instant EVENING = Instant.parse("2026-03-02T23:59:00Z");
+
+  private static String key(Instant at, String... pairs) {
+    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
+    form.putSingle("fact-name", "Zoe");
+    for (int i = 0; i < pairs.length; i += 2) {
+      form.putSingle(pairs[i], pairs[i + 1]);
+    }
+    return ReferralDeduplicator.terms(new FormData(form), "review", at).key().orElseThrow();
+  }
+
+  @Test
+  void is_recognised_by_its_content_and_not_by_its_page() {
+    String first = key(EVENING, "key", "one-of-a-page", "shown", "a:1", "stage", "send");
+    assertEquals(first, key(EVENING.plusSeconds(120), "key", "of-another", "stage", "send"));
+    assertNotEquals(first, key(EVENING, "fact-name", "Zoë"));
+    assertNotEquals(first, key(EVENING, "csrf", "of-another-browser"));
+    assertNotEquals(first, key(EVENING.plus(Duration.ofDays(1))));
+  }
+
+  @Test
+  void is_reported_as_a_duplicate_unless_it_is_a_double_click() {
+    CaseView view = new PathwayCaseFixture().view("manager");
+    Instant opened =
+        view.history().stream()
+            .filter(entry -> entry.what() instanceof JournalEvent.ReviewOpened)
+            .map(JournalEntry::stamp)
+            .findFirst()
+            .orElseThrow()
+            .recorded();
+    assertEquals(
+        FlashMessage.REFERRED,
+        ReferralDeduplicator.flashMessage(
+            view, "review", opened.plusSeconds(5), FlashMessage.REFERRED));
+    assertEquals(
+        FlashMessage.SENT_BEFORE,
+        ReferralDeduplicator.flashMessage(
+            view, "review", opened.plusSeconds(300), FlashMessage.REFERRED));
+  }
+}

@@ -1,0 +1,162 @@
+package org.candour.web.meetings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.casework.cases.CaseView;
+import org.candour.casework.meetings.Challenge;
+import org.candour.casework.meetings.MeetingView;
+import org.candour.casework.request.ListRows;
+import org.candour.pathway.Step;
+import org.candour.time.AtInstant;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.shared.MenuSection;
+import org.candour.web.shared.Page;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("The pages of a meeting")
+class MeetingPageFactoryTest {
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_the_meeting_status_under_any_framework(CasePageFixture scenes) {
+    for (Step.Decision step : scenes.advance().decidedByBodies()) {
+      MeetingView view = scenes.meeting(step);
+      MeetingPage page =
+          new MeetingPageFactory(view, scenes.caller(), FormData.empty())
+              .page(List.of(), CasePageFixture.NOW);
+      String html =
+          TestPageRenderer.page(
+              "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page);
+      assertTrue(html.contains(page.items().get(0).headline()), html);
+      assertTrue(html.contains("Child &lt;F&gt;"), html);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void ask_who_is_in_the_chair_and_say_who_may_be(CasePageFixture scenes) {
+    for (Step.Decision step : scenes.advance().decidedByBodies()) {
+      MeetingView view = scenes.meeting(step);
+      MeetingPage page =
+          new MeetingPageFactory(view, scenes.caller(), FormData.empty())
+              .page(List.of(), CasePageFixture.NOW);
+      String html =
+          TestPageRenderer.page(
+              "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page);
+      assertTrue(html.contains("Who is in the chair?"), html);
+      assertTrue(html.contains("Nobody is recorded as chairing."), html);
+      assertTrue(html.contains(page.items().get(0).chair().replace("'", "&#39;")), html);
+      boolean asked = view.standing().items().get(0).underChair().isPresent();
+      assertEquals(asked, page.items().get(0).underChair().size() == 1);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void show_what_a_scrutineer_challenges_and_where_it_is_answered(CasePageFixture scenes) {
+    for (Step.Decision step : scenes.advance().decidedByBodies()) {
+      MeetingView view = challenged(scenes.meeting(step));
+      String html =
+          TestPageRenderer.page(
+              "meetings/meeting.vm",
+              MeetingPage.layout(scenes.caller(), view),
+              new MeetingPageFactory(view, scenes.caller(), FormData.empty())
+                  .page(List.of(), CasePageFixture.NOW));
+      assertTrue(html.contains("Why was &lt;housing&gt; not asked?"), html);
+      assertTrue(html.contains("T-2026-0001/scrutiny\">Answer the challenge"), html);
+      assertTrue(html.contains("Somebody &lt;says&gt; otherwise."), html);
+      assertTrue(html.contains("Not a working day: Saturday"), html);
+    }
+  }
+
+  private static MeetingView challenged(MeetingView meetingView) {
+    MeetingView.CaseLabel label = meetingView.cases().get("case");
+    Challenge challenge =
+        new Challenge(3, new AtInstant(CasePageFixture.NOW), "Why was <housing> not asked?");
+    return new MeetingView(
+        meetingView.caller(),
+        meetingView.framework(),
+        meetingView.standing(),
+        meetingView.seats(),
+        meetingView.maySit(),
+        Map.of(
+            "case",
+            new MeetingView.CaseLabel(
+                label.reference(),
+                label.title(),
+                label.options(),
+                label.stepName(),
+                true,
+                List.of(challenge))),
+        meetingView.names(),
+        meetingView.history(),
+        meetingView.tag(),
+        meetingView.agenda(),
+        Optional.of("Saturday"),
+        true,
+        Map.of(
+            meetingView.standing().items().get(0).item(), List.of("Somebody <says> otherwise.")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void schedule_a_meeting_for_a_decision(CasePageFixture scenes) {
+    CaseView view = scenes.advance().view();
+    for (Step.Decision step : scenes.decidedByBodies()) {
+      AgendaForm form =
+          AgendaForm.of(view, scenes.caller(), "review-1", step.id(), List.of(), FormData.empty())
+              .orElseThrow();
+      String html =
+          TestPageRenderer.page(
+              "meetings/agenda.vm",
+              CaseHeader.subpage(view, "Set the meeting"),
+              form.page(form.errors()));
+      assertTrue(html.contains("Enter when the meeting starts"), html);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void list_the_meetings_and_call_one(CasePageFixture scenes) {
+    Page frame = Page.of(scenes.caller(), MenuSection.MEETINGS, "Meetings");
+    AtInstant soon = new AtInstant(CasePageFixture.NOW.plusSeconds(86_400));
+    AtInstant gone = new AtInstant(CasePageFixture.NOW.minusSeconds(864_000));
+    MeetingListPage list =
+        MeetingListPage.of(
+            List.of(
+                new ListRows.MeetingRow("b", "Body", "m1", soon, 1, Optional.of("Christmas Day")),
+                new ListRows.MeetingRow("b", "Body", "m2", gone, 0, Optional.empty())),
+            scenes.caller(),
+            CasePageFixture.NOW);
+    assertEquals(1, list.ahead().size());
+    String shown = TestPageRenderer.page("meetings/meetings.vm", frame, list);
+    assertTrue(shown.contains("In the last month"));
+    assertTrue(shown.contains("not a working day: Christmas Day"));
+    ScheduleMeetingForm form =
+        new ScheduleMeetingForm(ScheduleMeetingForm.prefilled(""), scenes.caller());
+    List<FieldError> wrong = form.errors();
+    String html =
+        TestPageRenderer.page(
+            "meetings/call.vm",
+            frame.failing(true),
+            form.page(wrong, MeetingDateWarnings.of(Optional.empty(), List.of())));
+    assertTrue(html.contains("Choose who meets"), html);
+  }
+
+  @Test
+  void take_the_first_sentence_of_a_verdict_for_a_heading() {
+    String says = "Not quorate: 2 of 3 are here. The police are not represented.";
+    assertEquals("Not quorate: 2 of 3 are here", SentenceSplitter.first(says));
+    assertEquals(List.of("The police are not represented."), SentenceSplitter.rest(says));
+  }
+}

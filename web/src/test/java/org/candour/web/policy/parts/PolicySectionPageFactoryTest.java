@@ -1,0 +1,142 @@
+package org.candour.web.policy.parts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.casework.policy.DraftView;
+import org.candour.casework.store.policy.DraftRow;
+import org.candour.casework.store.policy.PolicyText;
+import org.candour.casework.store.policy.RevisionRow;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.UploadContext;
+import org.candour.config.form.EditTarget;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.plain.PolicyChapter;
+import org.candour.config.plain.PolicyClause;
+import org.candour.config.plain.PolicyStatement;
+import org.candour.tenancy.PersonId;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("The policy editor")
+class PolicySectionPageFactoryTest {
+  private static final Pattern ID = Pattern.compile(" id=\"([^\"]+)\"");
+  private static final Pattern FOR = Pattern.compile(" for=\"([^\"]+)\"");
+
+  static Stream<OpenDraft> drafts() {
+    Set<String> seen = new HashSet<>();
+    return CasePageFixture.all()
+        .filter(scene -> seen.add(scene.framework.partnership().value()))
+        .map(PolicySectionPageFactoryTest::draft);
+  }
+
+  private static OpenDraft draft(CasePageFixture scene) {
+    String text =
+        new String(BundledFrameworks.text(scene.framework.partnership()), StandardCharsets.UTF_8);
+    ParsedDraft base = ParsedDraft.of(text, UploadContext.unknown());
+    String changed =
+        text.replaceFirst("within: (\\d+) working days", "within: 9$1 working days")
+            .replaceFirst("who: ([a-z-]+)\n", "who: nobody-known\n");
+    DraftView view =
+        new DraftView(
+            new DraftRow("d", "Changes", scene.framework.version(), DraftRow.State.OPEN, 2),
+            new PolicyText(changed, ""),
+            List.of(
+                new RevisionRow(
+                    1, new PersonId("a"), Instant.EPOCH, RevisionRow.Kind.BEGUN, 0, List.of())),
+            Map.of(),
+            scene.framework.version(),
+            Optional.empty(),
+            List.of(),
+            List.of());
+    return new OpenDraft(
+        scene.caller(), view, ParsedDraft.of(changed, UploadContext.unknown()), base);
+  }
+
+  @ParameterizedTest
+  @MethodSource("drafts")
+  void every_chapter_and_the_form_of_every_sentence_has_a_page(OpenDraft draft) {
+    Set<String> done = new HashSet<>();
+    List<String> looks = new ArrayList<>();
+    renderValid(draft, "chapters.vm", ChaptersPage.of(draft, "days"));
+    for (PolicyChapter chapter : draft.policy().chapters()) {
+      String page = renderValid(draft, "chapter.vm", ChapterPage.of(draft, chapter));
+      assertFalse(page.contains("nobody-known\""), chapter.title());
+      for (PolicyClause clause : chapter.allClauses().toList()) {
+        for (PolicyStatement policyStatement : clause.statements()) {
+          SectionEditRequest asking =
+              new SectionEditRequest(
+                  policyStatement.at(), clause.rule().id().value(), false, false);
+          EditTarget spot = asking.target(draft.read().text().orElseThrow());
+          if (done.add(spot.at() + spot.focus() + spot.part())) {
+            looks.add(form(draft, asking, spot));
+          }
+        }
+      }
+    }
+    assertTrue(looks.stream().anyMatch(page -> page.contains("What does your document say?")));
+  }
+
+  private static String form(OpenDraft draft, SectionEditRequest asking, EditTarget spot) {
+    if (spot.look() == EditTarget.EditorKind.LIST) {
+      String list = renderValid(draft, "list.vm", SectionListPage.of(draft, spot));
+      if (!spot.part().isEmpty()) {
+        SectionEditRequest adding = new SectionEditRequest(spot.at(), "", true, false);
+        part(draft, adding);
+      }
+      return list;
+    }
+    return part(draft, asking);
+  }
+
+  private static String part(OpenDraft draft, SectionEditRequest asking) {
+    PolicySectionPageFactory pages =
+        new PolicySectionPageFactory(
+            draft,
+            asking,
+            PolicyFormAdapter.initialFormData(
+                asking.sheet(draft.read().text().orElseThrow()).currentValues()),
+            List.of());
+    return renderValid(draft, "part.vm", pages.page(2));
+  }
+
+  /**
+   * Renders the page, asserting that its ids are unique and that every label refers to one of them.
+   */
+  private static String renderValid(OpenDraft draft, String template, Object view) {
+    String html = TestPageRenderer.page("policy/parts/" + template, draft.page("T"), view);
+    List<String> ids = all(ID, html);
+    assertEquals(
+        new HashSet<>(ids).size(), ids.size(), () -> template + " twice: " + duplicate(ids));
+    all(FOR, html).forEach(id -> assertTrue(ids.contains(id), () -> template + " no " + id));
+    return html;
+  }
+
+  private static Optional<String> duplicate(List<String> ids) {
+    Set<String> seen = new HashSet<>();
+    return ids.stream().filter(id -> !seen.add(id)).findFirst();
+  }
+
+  private static List<String> all(Pattern what, String html) {
+    List<String> all = new ArrayList<>();
+    for (Matcher m = what.matcher(html); m.find(); ) {
+      all.add(m.group(1));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,59 @@
+package org.candour.web.policy.parts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.candour.config.form.EditTarget;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.plain.PolicyClause;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class SectionEditRequestTest {
+  /**
+   * A form submitted after the session expired is saved with only its URL, so that URL must lead to
+   * the same form.
+   */
+  @ParameterizedTest
+  @MethodSource("org.candour.web.policy.parts.PolicySectionPageFactoryTest#drafts")
+  void theUrlOfAFormLeadsBackToIt(OpenDraft draft) {
+    draft
+        .policy()
+        .clauses()
+        .forEach(
+            clause ->
+                clause
+                    .statements()
+                    .forEach(
+                        policyStatement ->
+                            assertRoundTrips(
+                                draft,
+                                new SectionEditRequest(
+                                    policyStatement.at(), rule(clause), false, false))));
+  }
+
+  private static String rule(PolicyClause clause) {
+    return clause.rule().id().value();
+  }
+
+  private static void assertRoundTrips(OpenDraft draft, SectionEditRequest asking) {
+    EditablePolicy text = draft.read().text().orElseThrow();
+    EditTarget spot = asking.target(text);
+    if (spot.look() != EditTarget.EditorKind.LIST) {
+      String address = asking.actionUrl(draft, text);
+      SectionEditRequest again =
+          SectionEditRequest.of(address.substring(address.lastIndexOf('/') + 1));
+      assertEquals(spot, again.target(text), address);
+    }
+  }
+
+  @Test
+  void theUrlSaysWhatIsBeingAdded() {
+    assertEquals(
+        new SectionEditRequest("bodies.a.decides by", "", true, false),
+        SectionEditRequest.of("bodies.a.decides_by~add"));
+    assertEquals(
+        new SectionEditRequest("a.limits[2]", "", false, false),
+        SectionEditRequest.of("a.limits~2"));
+  }
+}
