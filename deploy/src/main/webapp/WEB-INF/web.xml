@@ -23,7 +23,7 @@
   <!-- Nobody reaches it: it only has to be the last to start. -->
   <servlet>
     <servlet-name>started</servlet-name>
-    <servlet-class>org.candour.deploy.start.StartupMarkerServlet</servlet-class>
+    <servlet-class>org.candour.deploy.jobs.StartupMarkerServlet</servlet-class>
     <load-on-startup>2147483647</load-on-startup>
   </servlet>
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
-import org.candour.api.edge.PublicEndpoint;
+import org.candour.api.filter.PublicEndpoint;
 
 /** Serves the OpenAPI specification of the REST API. */
 @Path("openapi")

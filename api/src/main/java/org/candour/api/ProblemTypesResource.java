@@ -6,7 +6,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Arrays;
-import org.candour.api.edge.PublicEndpoint;
+import org.candour.api.filter.PublicEndpoint;
 import org.candour.api.problem.ProblemException;
 import org.candour.api.problem.ProblemType;
 

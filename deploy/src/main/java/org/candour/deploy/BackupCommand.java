@@ -35,8 +35,8 @@ final class BackupCommand {
   /** The class implementing each command, loaded from the application's libraries. */
   static final Map<String, String> WORK =
       Map.of(
-          BACKUP, "org.candour.persistence.whole.DatabaseBackup",
-          RESTORE, "org.candour.persistence.whole.DatabaseRestore");
+          BACKUP, "org.candour.persistence.backup.DatabaseBackup",
+          RESTORE, "org.candour.persistence.backup.DatabaseRestore");
 
   private static final int EXIT_FAILURE = 2;
 

@@ -27,8 +27,8 @@ final class PartnershipTransferCommand {
 
   private static final Map<String, String> WORK =
       Map.of(
-          EXPORT, "org.candour.persistence.whole.PartnershipExport",
-          IMPORT, "org.candour.persistence.whole.PartnershipImport");
+          EXPORT, "org.candour.persistence.backup.PartnershipExport",
+          IMPORT, "org.candour.persistence.backup.PartnershipImport");
   private static final int EXIT_FAILURE = 2;
 
   private final LauncherSettings settings;

@@ -16,7 +16,7 @@ import org.candour.deploy.settings.StartupException;
  */
 final class PolicyFilesCommand {
   static final String COMMAND = "policy";
-  private static final String COMMAND_CLASS = "org.candour.config.command.PolicyCommand";
+  private static final String COMMAND_CLASS = "org.candour.config.cli.PolicyCommand";
   private static final int EXIT_FAILURE = 2;
 
   private PolicyFilesCommand() {}

@@ -15,7 +15,7 @@ import org.candour.deploy.settings.StartupException;
  * in the application's libraries.
  */
 final class UnknownSettingWarner {
-  private static final String NEAREST = "org.candour.rule.SpellingSuggester";
+  private static final String NEAREST = "org.candour.domain.rule.SpellingSuggester";
 
   /** The common prefix, which is ignored when comparing names. */
   private static final String PREFIX = "candour.";

@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import org.candour.persistence.row.FailoverDataSource;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.FailoverDataSource;
 import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlAttachmentIntegrityCheck;
 import org.candour.persistence.sql.SqlAuditTrailSnapshot;
@@ -16,7 +17,6 @@ import org.candour.proof.ExternalHeadStore;
 import org.candour.proof.TreeHeadDirectory;
 import org.candour.proof.VerificationReport;
 import org.candour.proof.Verify;
-import org.candour.tenancy.PartnershipId;
 
 /**
  * Verifies partnerships' audit trails directly in the database, without the service. It uses plain

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.persistence.row.CloseOnTimeoutSocketFactory;
-import org.candour.persistence.row.FailoverDataSource;
-import org.candour.persistence.row.JdbcUrl;
+import org.candour.persistence.jpa.CloseOnTimeoutSocketFactory;
+import org.candour.persistence.jpa.FailoverDataSource;
+import org.candour.persistence.jpa.JdbcUrl;
 
 /**
  * Creates the HikariCP connection pool. Auto-commit stays off permanently, because toggling it

@@ -6,15 +6,15 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.body.appointment.CoverPeriod;
-import org.candour.casework.store.AppointmentRow;
-import org.candour.casework.store.PersonRow;
-import org.candour.casework.store.Store;
-import org.candour.persistence.row.JpaAppointment;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.PersonRow;
+import org.candour.application.store.Store;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.JpaAppointment;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Store.Appointments {
 

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.casework.store.Ids;
-import org.candour.casework.store.Store;
-import org.candour.casework.store.StoredCalendar;
-import org.candour.casework.store.StoredFramework;
-import org.candour.casework.store.StoredPartnership;
-import org.candour.persistence.row.JpaCalendar;
-import org.candour.persistence.row.JpaFramework;
-import org.candour.persistence.row.JpaPartnership;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.Ids;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredCalendar;
+import org.candour.application.store.StoredFramework;
+import org.candour.application.store.StoredPartnership;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.JpaCalendar;
+import org.candour.persistence.jpa.JpaFramework;
+import org.candour.persistence.jpa.JpaPartnership;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
-import org.candour.tenancy.PartnershipId;
 
 record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Store.Partnerships {
 

@@ -6,17 +6,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.store.AccessLogRow;
-import org.candour.casework.store.PageOfCases;
-import org.candour.casework.store.ReadKind;
-import org.candour.casework.store.RefusalRow;
-import org.candour.casework.store.Store;
-import org.candour.casework.store.StoredReply;
-import org.candour.persistence.row.JpaReply;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.AccessLogRow;
+import org.candour.application.store.PageOfCases;
+import org.candour.application.store.ReadKind;
+import org.candour.application.store.RefusalRow;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredReply;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.JpaReply;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements Store.Requests {
 

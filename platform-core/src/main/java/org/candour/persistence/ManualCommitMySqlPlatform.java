@@ -3,7 +3,7 @@ package org.candour.persistence;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Timestamp;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.eclipse.persistence.internal.databaseaccess.DatabaseAccessor;
 import org.eclipse.persistence.internal.sessions.AbstractSession;
 import org.eclipse.persistence.platform.database.MySQLPlatform;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.candour.persistence.row.FailoverDataSource;
-import org.candour.persistence.row.JdbcUrl;
+import org.candour.persistence.jpa.FailoverDataSource;
+import org.candour.persistence.jpa.JdbcUrl;
 import org.candour.persistence.sql.Sql;
 
 /**

@@ -1,6 +1,6 @@
 package org.candour.persistence;
 
-import org.candour.persistence.row.JdbcUrl;
+import org.candour.persistence.jpa.JdbcUrl;
 
 /** Opens the store outside the server, for tests, benchmarks and commands. */
 public final class StandaloneStoreFactory {

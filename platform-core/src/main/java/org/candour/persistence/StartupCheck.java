@@ -10,13 +10,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.files.FileKeys;
-import org.candour.persistence.row.FailoverDataSource;
+import org.candour.application.files.FileKeys;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.persistence.jpa.FailoverDataSource;
 import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlLeaseRepository;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.time.LondonTime;
 
 /**
  * Start-up checks that run after migration: the clocks agree, and the configured key decrypts

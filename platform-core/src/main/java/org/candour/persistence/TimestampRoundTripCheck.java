@@ -3,7 +3,7 @@ package org.candour.persistence;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
-import org.candour.persistence.row.JdbcUrl;
+import org.candour.persistence.jpa.JdbcUrl;
 import org.candour.persistence.sql.Sql;
 
 /**

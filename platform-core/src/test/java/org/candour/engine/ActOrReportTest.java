@@ -16,14 +16,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Answer;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.Ruling;
-import org.candour.journal.EntryFlag;
-import org.candour.journal.JournalEvent;
-import org.candour.rule.Reason;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Ruling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -80,7 +80,7 @@ class ActOrReportTest {
                           .on("Wed 11 Mar 2026 14:00")
                           .by(PeopleFixtures.CLERK)
                           .ask(
-                              org.candour.journal.EntryBasis.ACT,
+                              org.candour.domain.journal.EntryBasis.ACT,
                               at("Thu 12 Mar 2026 9:00"),
                               decision))
                   .reasons()));
@@ -92,7 +92,7 @@ class ActOrReportTest {
           ready
               .by(PeopleFixtures.MANAGER)
               .ask(
-                  org.candour.journal.EntryBasis.ACT,
+                  org.candour.domain.journal.EntryBasis.ACT,
                   at("Wed 11 Mar 2026 14:00"),
                   fact("places", new Value.Whole(3)),
                   fact("plaices", new Value.Whole(3)));
@@ -111,7 +111,7 @@ class ActOrReportTest {
                       ready
                           .by(PeopleFixtures.DIRECTOR)
                           .ask(
-                              org.candour.journal.EntryBasis.ACT,
+                              org.candour.domain.journal.EntryBasis.ACT,
                               at("Thu 12 Mar 2026 9:00"),
                               notified(yes())))
                   .reasons()));
@@ -119,12 +119,12 @@ class ActOrReportTest {
 
     @Test
     void cannot_be_in_the_past_which_needs_a_report() {
-      for (org.candour.time.EventTime past :
+      for (org.candour.domain.time.EventTime past :
           List.of(at("Wed 11 Mar 2026 13:59"), on("Tue 10 Mar 2026"))) {
         Ruling ruling =
             ready
                 .by(PeopleFixtures.DIRECTOR)
-                .ask(org.candour.journal.EntryBasis.ACT, past, notified(yes()));
+                .ask(org.candour.domain.journal.EntryBasis.ACT, past, notified(yes()));
         Reason refused = ((Ruling.Refused) ruling).reasons().get(0);
 
         assertEquals(
@@ -151,7 +151,10 @@ class ActOrReportTest {
       Ruling ruling =
           ready
               .by(PeopleFixtures.DIRECTOR)
-              .ask(org.candour.journal.EntryBasis.ACT, on("Wed 11 Mar 2026"), notified(yes()));
+              .ask(
+                  org.candour.domain.journal.EntryBasis.ACT,
+                  on("Wed 11 Mar 2026"),
+                  notified(yes()));
 
       assertTrue(ruling instanceof Ruling.Admitted);
     }

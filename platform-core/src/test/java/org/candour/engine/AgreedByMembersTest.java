@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.journal.EntryFlag;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.Agreed;
-import org.candour.journal.JournalEvent.Extended;
-import org.candour.rule.Reason;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Agreed;
+import org.candour.domain.journal.JournalEvent.Extended;
+import org.candour.domain.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -113,7 +113,7 @@ class AgreedByMembersTest {
         changed.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.answers("scrutiny", "challenge"));
     assertEquals(List.of(), again.assessment().findings());
     assertEquals(
-        org.candour.engine.progress.StepStatus.State.RETURNED, again.step("what-next").state());
+        org.candour.engine.assessment.StepStatus.State.RETURNED, again.step("what-next").state());
   }
 
   @Test

@@ -9,16 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.engine.progress.Offer;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.journal.JournalEvent;
-import org.candour.pathway.DeadlineAnchor;
-import org.candour.pathway.Step;
-import org.candour.pathway.StepGuard;
-import org.candour.pathway.TimeLimitShape;
-import org.candour.rule.Reason;
-import org.candour.time.Days;
-import org.candour.time.MinimumGap;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.Days;
+import org.candour.domain.time.MinimumGap;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.StepDeadline;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -218,7 +218,7 @@ class BeforeAnotherEventTest {
                                         new TimeLimitShape.Within(
                                             new Days(21), PathwayFixtures.REFERRAL),
                                         new TimeLimitShape.Within(
-                                            new org.candour.time.BackwardLimit(
+                                            new org.candour.domain.time.BackwardLimit(
                                                 PathwayFixtures.elapsed(5)),
                                             next)))))
                         .step()),

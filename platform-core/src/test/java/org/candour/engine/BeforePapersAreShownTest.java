@@ -11,28 +11,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.criteria.Value;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.AccessAsked;
+import org.candour.domain.journal.JournalEvent.AccessGiven;
+import org.candour.domain.journal.JournalEvent.DeclarationsMade;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.access.VisibleCase;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
-import org.candour.framework.Framework;
-import org.candour.journal.AttachedFile;
-import org.candour.journal.EntryFlag;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.AccessAsked;
-import org.candour.journal.JournalEvent.AccessGiven;
-import org.candour.journal.JournalEvent.DeclarationsMade;
-import org.candour.journal.Verdict;
-import org.candour.pathway.CaseAccessRules;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Paper;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -335,7 +335,7 @@ class BeforePapersAreShownTest {
                           .orElseThrow()
                           .place(),
                       "summary",
-                      new org.candour.criteria.Value.Text("A fall in the garden.")));
+                      new org.candour.domain.criteria.Value.Text("A fall in the garden.")));
       List<JournalEntry> journal = seen(corrected, PeopleFixtures.CLERK).journal();
       assertEquals(Map.of(), journal.get(journal.size() - 1).what().answers());
     }

@@ -15,10 +15,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.journal.EntryFlag;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

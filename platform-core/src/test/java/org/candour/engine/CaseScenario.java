@@ -10,35 +10,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.Actor;
-import org.candour.body.AttendanceClass;
-import org.candour.body.Attendee;
-import org.candour.body.MeetingMode;
-import org.candour.body.Register;
-import org.candour.body.SeatResolver;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.Offer;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.Proposal;
-import org.candour.engine.ruling.Ruling;
-import org.candour.framework.Framework;
-import org.candour.framework.FrameworkHistory;
-import org.candour.journal.AttachedFile;
-import org.candour.journal.EntryBasis;
-import org.candour.journal.EntryFlag;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalSubject;
-import org.candour.journal.Sitting;
-import org.candour.quorum.vote.Ballot;
-import org.candour.quorum.vote.Vote;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
-import org.candour.time.AtInstant;
-import org.candour.time.EventTime;
+import org.candour.domain.body.Actor;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.Register;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
 
 /**
  * An immutable test builder for a case of the fictional partnership: it records events and exposes
@@ -381,7 +381,7 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
     var day = TestDates.day("Wed 11 Mar 2026");
     return new SeatResolver(
             register, framework.body(body).orElseThrow(), PeopleFixtures.APPOINTMENTS)
-            .of(person, "", day, new org.candour.criteria.Facts(Map.of("school-age", yes())))
+            .of(person, "", day, new org.candour.domain.criteria.Facts(Map.of("school-age", yes())))
             .offers()
             .stream()
             .map(

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
-import org.candour.body.ChairTurn;
-import org.candour.journal.EntryFlag;
-import org.candour.journal.Sitting;
-import org.candour.quorum.vote.Ballot;
+import org.candour.domain.body.ChairTurn;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.quorum.vote.Ballot;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -7,20 +7,20 @@ import static org.candour.engine.RuleFixtures.rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.pathway.DeadlineAnchor;
-import org.candour.pathway.DecisionOption;
-import org.candour.pathway.EndorsementOutcome;
-import org.candour.pathway.NoResponseRule;
-import org.candour.pathway.OutcomeEffect;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.pathway.StepGuard;
-import org.candour.pathway.StepGuard.After;
-import org.candour.pathway.TimeLimit;
-import org.candour.pathway.TimeLimitShape;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Rule;
-import org.candour.time.TimeWindow;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.NoResponseRule;
+import org.candour.domain.pathway.OutcomeEffect;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.StepGuard.After;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.time.TimeWindow;
 
 /**
  * Test fixture: the decisions of the fictional partnership's rapid review and their endorsements.

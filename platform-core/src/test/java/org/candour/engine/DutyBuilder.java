@@ -1,11 +1,11 @@
 package org.candour.engine;
 
 import java.util.List;
-import org.candour.form.Option;
-import org.candour.form.PathwayQuestion;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.pathway.TimeLimit;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
 
 /** A test builder for duty steps. */
 public record DutyBuilder(Step.Obligation step) {

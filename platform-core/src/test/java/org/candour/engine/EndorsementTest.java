@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.progress.StepStatus;
-import org.candour.rule.Reason;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -12,12 +12,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.form.FieldKind;
-import org.candour.journal.EntryFlag;
-import org.candour.journal.JournalEvent;
-import org.candour.pathway.Step;
-import org.candour.pathway.StepGuard;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

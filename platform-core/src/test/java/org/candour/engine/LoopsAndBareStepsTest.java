@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.journal.JournalEvent;
-import org.candour.pathway.DeadlineAnchor;
-import org.candour.pathway.Owner;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
-import org.candour.pathway.StepGuard;
-import org.candour.pathway.TimeLimit;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -157,7 +157,7 @@ class LoopsAndBareStepsTest {
             "review",
             Map.of(),
             Optional.of(
-                new org.candour.journal.Sitting(
+                new org.candour.domain.journal.Sitting(
                     "forum",
                     "m1",
                     "i1",
@@ -179,6 +179,6 @@ class LoopsAndBareStepsTest {
         List.of(
             "Quorum is not set by this framework.",
             "How this body decides is not set by this framework."),
-        decided.flagged(org.candour.journal.EntryFlag.Kind.NOTE));
+        decided.flagged(org.candour.domain.journal.EntryFlag.Kind.NOTE));
   }
 }

@@ -9,14 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.criteria.Value;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.MeetingAnswered;
+import org.candour.domain.journal.JournalEvent.MeetingLinked;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.AttendanceFigures;
 import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.Invitees.Invitee;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.MeetingAnswered;
-import org.candour.journal.JournalEvent.MeetingLinked;
-import org.candour.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -134,7 +134,7 @@ class MeetingRsvpTest {
             .by(PeopleFixtures.MANAGER)
             .records(
                 MeetingScenario.arrives(
-                    PeopleFixtures.SERGEANT, org.candour.body.AttendanceClass.DEPUTY))
+                    PeopleFixtures.SERGEANT, org.candour.domain.body.AttendanceClass.DEPUTY))
             .by(PeopleFixtures.MANAGER)
             .records(called("m2", "Thu 12 Mar 2026 14:00"))
             .by(PeopleFixtures.MANAGER)

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.Body;
-import org.candour.body.ChairNotSet;
-import org.candour.body.Eligibility;
-import org.candour.body.Exclusion;
-import org.candour.body.Post;
-import org.candour.body.Seat;
-import org.candour.body.appointment.HoldsSeat;
-import org.candour.form.FieldKind;
-import org.candour.framework.Constitution;
-import org.candour.framework.Framework;
-import org.candour.quorum.QuorumNotSet;
-import org.candour.quorum.vote.VotingNotSet;
-import org.candour.rule.Citation;
-import org.candour.rule.Rule;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.ChairNotSet;
+import org.candour.domain.body.Eligibility;
+import org.candour.domain.body.Exclusion;
+import org.candour.domain.body.Post;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.quorum.QuorumNotSet;
+import org.candour.domain.quorum.vote.VotingNotSet;
+import org.candour.domain.rule.Citation;
+import org.candour.domain.rule.Rule;
 
 /**
  * Test fixture: the fictional partnership with a group whose seats are filled by nomination. It has

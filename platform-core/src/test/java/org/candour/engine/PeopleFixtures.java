@@ -4,13 +4,13 @@ import static org.candour.engine.TestDates.day;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Appointments;
-import org.candour.body.appointment.Deputises;
-import org.candour.body.appointment.Holding;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.body.appointment.WorksFor;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.tenancy.PersonId;
 
 /** Test fixture: the people of the fictional partnership and their appointments. */
 public final class PeopleFixtures {

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.framework.FrameworkHistory;
-import org.candour.journal.JournalEvent;
-import org.candour.rule.Reason;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -207,7 +207,8 @@ class PermissionsByRoleTest {
     void of_one_body_is_not_taken_by_another() {
       CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
       var forum =
-          CaseScenario.sitting("forum", fullPanel().present(), org.candour.quorum.vote.Ballot.AYE);
+          CaseScenario.sitting(
+              "forum", fullPanel().present(), org.candour.domain.quorum.vote.Ballot.AYE);
 
       assertTrue(
           CaseScenario.messages(

@@ -8,15 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.journal.EntryFlag;
-import org.candour.journal.JournalEvent;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
-import org.candour.pathway.StepGuard;
-import org.candour.pathway.TimeLimit;
-import org.candour.pathway.TimeLimitShape;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Reason;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -107,7 +107,7 @@ class PlanTest {
     assertEquals(1, planned.flagged(EntryFlag.Kind.NOTE).size());
   }
 
-  private static org.candour.framework.Framework having(TimeLimit limit) {
+  private static org.candour.domain.framework.Framework having(TimeLimit limit) {
     ReviewType rapid = PathwayFixtures.rapidReview(10);
     Step.Decision decides = (Step.Decision) rapid.step("what-next").orElseThrow();
     Step.Decision only =

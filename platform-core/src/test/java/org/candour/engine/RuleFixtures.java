@@ -3,15 +3,15 @@ package org.candour.engine;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.criteria.Criterion;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.form.Option;
-import org.candour.form.PathwayQuestion;
-import org.candour.rule.Citation;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Rule;
-import org.candour.rule.RuleId;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.rule.Citation;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.RuleId;
 
 /**
  * Factory methods for the rules, questions and criteria of the fictional partnership's framework.

@@ -17,25 +17,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.body.Attendee;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.Offer;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.framework.Framework;
-import org.candour.journal.EntryFlag;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.Sitting;
-import org.candour.pathway.EscalationPath;
-import org.candour.pathway.Owner;
-import org.candour.quorum.vote.Ballot;
-import org.candour.quorum.vote.Vote;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
-import org.candour.tenancy.PersonId;
-import org.candour.time.CountingConvention;
-import org.candour.time.WorkingDays;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.CountingConvention;
+import org.candour.domain.time.WorkingDays;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.StepStatus.State;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -482,10 +482,11 @@ class SettledAtAMeetingTest {
   @Test
   void stays_settled_in_older_entries_that_have_no_meeting() {
     CaseScenario before = up.by(PeopleFixtures.MANAGER).does(settles("review", quorate()));
-    List<org.candour.journal.JournalEntry> older = new ArrayList<>(before.caseFile().journal());
-    org.candour.journal.JournalEntry last = older.remove(older.size() - 1);
+    List<org.candour.domain.journal.JournalEntry> older =
+        new ArrayList<>(before.caseFile().journal());
+    org.candour.domain.journal.JournalEntry last = older.remove(older.size() - 1);
     older.add(
-        new org.candour.journal.JournalEntry(
+        new org.candour.domain.journal.JournalEntry(
             last.subject(), last.place(), last.stamp(), settles("review"), last.verdict()));
     CaseFile caseFile =
         new CaseFile(

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.pathway.DeadlineAnchor;
-import org.candour.pathway.StepGuard;
-import org.candour.pathway.TimeLimitShape;
-import org.candour.time.Days;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.time.Days;
+import org.candour.engine.assessment.StepDeadline;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

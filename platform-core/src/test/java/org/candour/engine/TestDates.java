@@ -5,10 +5,10 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
-import org.candour.time.AtInstant;
-import org.candour.time.LondonTime;
-import org.candour.time.OnDate;
-import org.candour.time.WorkingCalendar;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
+import org.candour.domain.time.WorkingCalendar;
 
 /**
  * Parses human-readable test dates that include the day of the week, and fails if that day is

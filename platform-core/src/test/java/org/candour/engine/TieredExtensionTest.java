@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.pathway.Owner;
-import org.candour.pathway.StepGuard;
-import org.candour.pathway.TimeLimit;
-import org.candour.pathway.TimeLimit.Extension;
-import org.candour.pathway.TimeLimitShape;
-import org.candour.time.Days;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimit.Extension;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.time.Days;
+import org.candour.engine.assessment.StepDeadline;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

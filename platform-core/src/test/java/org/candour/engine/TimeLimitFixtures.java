@@ -2,10 +2,10 @@ package org.candour.engine;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.framework.Framework;
-import org.candour.pathway.Step;
-import org.candour.pathway.TimeLimit;
-import org.candour.pathway.TimeLimitShape;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
 
 /**
  * Test fixture: the fictional partnership's rapid review with custom steps, for testing their time

@@ -1,6 +1,6 @@
 package org.candour.engine;
 
-import static org.candour.body.AttendanceClass.MEMBER;
+import static org.candour.domain.body.AttendanceClass.MEMBER;
 import static org.candour.engine.MeetingScenario.arrives;
 import static org.candour.engine.MeetingScenario.called;
 import static org.candour.engine.MeetingScenario.listed;
@@ -13,11 +13,11 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.body.MeetingProgramme;
-import org.candour.criteria.Value;
+import org.candour.domain.body.MeetingProgramme;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.meetings.DutyHistory;
-import org.candour.journal.JournalEvent;
-import org.candour.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

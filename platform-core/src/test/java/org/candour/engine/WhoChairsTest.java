@@ -1,7 +1,7 @@
 package org.candour.engine;
 
-import static org.candour.body.AttendanceClass.INVITEE;
-import static org.candour.body.AttendanceClass.MEMBER;
+import static org.candour.domain.body.AttendanceClass.INVITEE;
+import static org.candour.domain.body.AttendanceClass.MEMBER;
 import static org.candour.engine.CaseScenario.chairedBy;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.fullPanel;
@@ -17,13 +17,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.progress.StepStatus;
-import org.candour.journal.EntryFlag;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.Sitting;
-import org.candour.quorum.vote.Ballot;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Reason;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

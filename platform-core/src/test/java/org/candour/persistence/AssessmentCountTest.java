@@ -3,8 +3,8 @@ package org.candour.persistence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.casework.cases.CaseService;
-import org.candour.casework.command.CommandOptions;
+import org.candour.application.cases.CaseService;
+import org.candour.application.command.CommandOptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

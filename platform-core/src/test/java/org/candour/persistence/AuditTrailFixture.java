@@ -16,22 +16,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.journal.RefusalEntry;
-import org.candour.casework.record.TreeHeadSigner;
-import org.candour.casework.store.CaseRow;
-import org.candour.casework.store.RefusalRow;
-import org.candour.casework.store.StoredCalendar;
-import org.candour.casework.store.StoredEntry;
-import org.candour.casework.store.StoredFramework;
-import org.candour.casework.store.StoredValue;
-import org.candour.journal.HashChain;
+import org.candour.application.audittrail.TreeHeadSigner;
+import org.candour.application.journal.RefusalEntry;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.RefusalRow;
+import org.candour.application.store.StoredCalendar;
+import org.candour.application.store.StoredEntry;
+import org.candour.application.store.StoredFramework;
+import org.candour.application.store.StoredValue;
+import org.candour.domain.journal.HashChain;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlFailureException;
 import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;
 import org.candour.proof.TreeHeadDirectory;
 import org.candour.proof.VerificationReport;
-import org.candour.tenancy.PartnershipId;
 
 /**
  * Test fixture: a partnership with an intact audit trail, made up of cases, personal values, signed

@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Optional;
-import org.candour.persistence.row.JdbcUrl;
+import org.candour.persistence.jpa.JdbcUrl;
 
 /**
  * The database server for persistence tests.

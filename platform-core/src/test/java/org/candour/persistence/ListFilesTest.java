@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.request.ListRows;
-import org.candour.casework.store.DueRow;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ListRows;
+import org.candour.application.store.DueRow;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.document.xlsx.WorkbookReadBack;
 import org.candour.persistence.LateAttendanceCorrectionTest.DecidedCase;
 import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
-import org.candour.spreadsheet.SpreadsheetDownload;
-import org.candour.spreadsheet.WorkbookReadBack;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.CommandOptions;
-import org.candour.casework.command.Outcome;
-import org.candour.criteria.Value;
-import org.candour.journal.EntryBasis;
-import org.candour.time.AtInstant;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.time.AtInstant;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -6,8 +6,8 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.candour.casework.store.StoredEntry;
-import org.candour.tenancy.PartnershipId;
+import org.candour.application.store.StoredEntry;
+import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Writes entries and reads them back as a service in another time zone would. It runs as a separate

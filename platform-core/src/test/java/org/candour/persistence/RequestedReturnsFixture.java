@@ -4,19 +4,19 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.CommandOptions;
-import org.candour.casework.command.Outcome;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.request.ReferenceDataCache;
-import org.candour.casework.store.AppointmentRow;
-import org.candour.casework.store.PersonRow;
-import org.candour.casework.store.Store;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEvent;
-import org.candour.tenancy.PersonId;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.PersonRow;
+import org.candour.application.store.Store;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * Test fixture: a case whose return deadlines can be extended, and the two members of the business

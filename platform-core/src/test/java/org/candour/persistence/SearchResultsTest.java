@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.request.ListRows;
-import org.candour.casework.search.SearchResults;
-import org.candour.casework.store.ReadKind;
-import org.candour.criteria.Facts;
-import org.candour.criteria.Value;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ListRows;
+import org.candour.application.search.SearchResults;
+import org.candour.application.store.ReadKind;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -2,12 +2,12 @@ package org.candour.persistence;
 
 import java.time.LocalDate;
 import java.util.Map;
-import org.candour.casework.request.PolicyTextService;
-import org.candour.casework.store.StoredCalendar;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.store.StoredCalendar;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Northshire;
-import org.candour.framework.Framework;
 import org.candour.proof.ByteString;
-import org.candour.time.WorkingCalendar;
 
 /** A stub that returns the fictional partnership's framework for any policy text. */
 record StubPolicyTextService(Framework invented) implements PolicyTextService {

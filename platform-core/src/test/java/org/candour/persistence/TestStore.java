@@ -10,23 +10,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.candour.casework.store.AccessLogRow;
-import org.candour.casework.store.AccessScope;
-import org.candour.casework.store.CaseRow;
-import org.candour.casework.store.DueRow;
-import org.candour.casework.store.PersonRow;
-import org.candour.casework.store.ReadKind;
-import org.candour.casework.store.Store;
-import org.candour.casework.store.StoredCalendar;
-import org.candour.casework.store.StoredEntry;
-import org.candour.casework.store.StoredFramework;
-import org.candour.casework.store.StoredValue;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.AccessLogRow;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.DueRow;
+import org.candour.application.store.PersonRow;
+import org.candour.application.store.ReadKind;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredCalendar;
+import org.candour.application.store.StoredEntry;
+import org.candour.application.store.StoredFramework;
+import org.candour.application.store.StoredValue;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlFailureException;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 /** A store with two open partnerships that no other test uses, with factories for test rows. */
 public record TestStore(

@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.candour.casework.record.TreeHeadSigner.SigningResult;
+import org.candour.application.audittrail.TreeHeadSigner.SigningResult;
 import org.candour.proof.SignedTreeHead;
 import org.candour.proof.SigningKey;
 import org.candour.proof.VerificationKey;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Locale;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.request.ListRows;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ListRows;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
-import org.candour.journal.HashChain;
+import org.candour.domain.journal.HashChain;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -9,10 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleSuite;
-import org.candour.framework.Framework;
-import org.candour.tenancy.PartnershipId;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * The frameworks bundled with the product, by partnership. They are listed in {@code

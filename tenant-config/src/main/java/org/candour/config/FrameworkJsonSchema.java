@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.config.defect.ErrorCollector;
-import org.candour.config.tree.BoundedYamlParser;
-import org.candour.config.tree.YamlNode;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.yaml.BoundedYamlParser;
+import org.candour.config.yaml.YamlNode;
 
 /**
  * The published JSON Schema of a framework. A part is a closed definition in its {@code $defs}, one

@@ -2,9 +2,9 @@ package org.candour.config;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleSuite;
-import org.candour.framework.Framework;
+import org.candour.domain.framework.Framework;
 
 /**
  * The result of reading a framework: either the framework with its examples, or all its validation

@@ -2,15 +2,15 @@ package org.candour.config;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.check.SemanticChecks;
-import org.candour.config.defect.ErrorCollector;
-import org.candour.config.defect.FrameworkError;
-import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.example.ExampleSuite;
-import org.candour.config.part.FrameworkParseContext;
-import org.candour.config.tree.YamlSection;
-import org.candour.config.tree.YamlTree;
-import org.candour.framework.Framework;
+import org.candour.config.lint.SemanticChecks;
+import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.yaml.YamlSection;
+import org.candour.config.yaml.YamlTree;
+import org.candour.domain.framework.Framework;
 
 /**
  * Parses and validates a framework written in YAML 1.2. It returns the framework, or all validation

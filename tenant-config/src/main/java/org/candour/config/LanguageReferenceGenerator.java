@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.config.tree.YamlNode;
+import org.candour.config.yaml.YamlNode;
 
 /**
  * Generates the reference page of the framework language from its JSON Schema. It has a section for

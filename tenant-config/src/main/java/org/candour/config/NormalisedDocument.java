@@ -1,14 +1,14 @@
 package org.candour.config;
 
 import java.util.Optional;
-import org.candour.config.defect.ErrorCollector;
-import org.candour.config.defect.FrameworkError;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.defect.SourceLocation;
-import org.candour.config.defect.SyntaxErrorKind;
-import org.candour.config.saved.SavedTextCleaner;
-import org.candour.config.tree.BoundedYamlParser;
-import org.candour.config.tree.YamlTree;
+import org.candour.config.cleanup.SavedTextCleaner;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.error.SourceLocation;
+import org.candour.config.error.SyntaxErrorKind;
+import org.candour.config.yaml.BoundedYamlParser;
+import org.candour.config.yaml.YamlTree;
 
 /**
  * An uploaded document normalised to the framework language. This is the form that is stored, so

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.config.tree.YamlNode;
+import org.candour.config.yaml.YamlNode;
 
 /**
  * The canonical spelling of the keys and values that the published schema allows at each position

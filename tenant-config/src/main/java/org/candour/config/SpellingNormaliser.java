@@ -6,10 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.config.defect.SourceLocation;
-import org.candour.config.tree.LineIndex;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlTree;
+import org.candour.config.error.SourceLocation;
+import org.candour.config.yaml.LineIndex;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlTree;
 
 /**
  * Normalises keys, ids, dates and enumerated values to the schema's spelling where only case,

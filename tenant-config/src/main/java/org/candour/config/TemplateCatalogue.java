@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.request.PolicyTemplate;
-import org.candour.casework.request.TemplateParameters;
-import org.candour.config.defect.FrameworkError;
-import org.candour.framework.Framework;
+import org.candour.application.request.PolicyTemplate;
+import org.candour.application.request.TemplateParameters;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.framework.Framework;
 
 /**
  * The framework templates that a new partnership can start from. They are listed in {@code

@@ -2,7 +2,7 @@ package org.candour.config;
 
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * The context in which a framework document is validated.

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.FrameworkError;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyMarkdownRenderer;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyMarkdownRenderer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

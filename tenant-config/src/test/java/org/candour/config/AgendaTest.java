@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.candour.body.AgendaItem;
-import org.candour.config.defect.FrameworkError;
-import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.domain.body.AgendaItem;
+import org.candour.domain.framework.Framework;
 import org.candour.engine.Engine;
-import org.candour.framework.Framework;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

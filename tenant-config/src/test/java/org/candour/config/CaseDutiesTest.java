@@ -3,10 +3,10 @@ package org.candour.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.config.defect.FrameworkError;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyChapter;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChapter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

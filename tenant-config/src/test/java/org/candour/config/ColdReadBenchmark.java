@@ -3,7 +3,7 @@ package org.candour.config;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * A main class that reads and validates one framework in a cold JVM and prints the time taken in

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.candour.config.defect.FrameworkError;
-import org.candour.framework.Constitution;
-import org.candour.framework.Framework;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
 
 /**
  * Test fixture: a fictional framework that uses every feature for seats, quorum, voting, chairs and

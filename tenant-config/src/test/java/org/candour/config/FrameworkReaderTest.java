@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.config.defect.FrameworkError;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.framework.Framework;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.domain.framework.Framework;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -341,7 +341,7 @@ class FrameworkReaderTest {
     for (Kind kind : Kind.values()) {
       FrameworkError defect =
           new FrameworkError(
-              new org.candour.config.defect.SourceLocation("a.b", 3, 5), kind, List.of());
+              new org.candour.config.error.SourceLocation("a.b", 3, 5), kind, List.of());
       assertTrue(defect.describe().startsWith("line 3, column 5: a.b: "), defect.describe());
       assertTrue(
           defect.suggestedFix().endsWith(".") || defect.suggestedFix().endsWith("?"),

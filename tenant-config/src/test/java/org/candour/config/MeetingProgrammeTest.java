@@ -3,7 +3,7 @@ package org.candour.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.example.ExampleResult;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;

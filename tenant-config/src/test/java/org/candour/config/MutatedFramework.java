@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.candour.config.defect.ErrorCollector;
-import org.candour.config.tree.BoundedYamlParser;
-import org.candour.config.tree.YamlNode;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.yaml.BoundedYamlParser;
+import org.candour.config.yaml.YamlNode;
 
 /** A framework mutated in one or more places. It is written out as JSON, which is valid YAML. */
 final class MutatedFramework {

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.framework.Framework;
+import org.candour.domain.framework.Framework;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

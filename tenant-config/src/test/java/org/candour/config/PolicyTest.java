@@ -7,24 +7,24 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.body.ChairNotSet;
-import org.candour.body.Seat;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.criteria.Facts;
-import org.candour.criteria.Value;
-import org.candour.framework.Constitution;
-import org.candour.framework.Framework;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.pathway.TimeLimit;
-import org.candour.pathway.TimeLimitShape;
-import org.candour.quorum.QuorumNotSet;
-import org.candour.quorum.vote.VotingNotSet;
-import org.candour.rule.Enforcement;
-import org.candour.tenancy.PartnershipId;
-import org.candour.time.OnDate;
-import org.candour.time.WindowCalculation;
-import org.candour.time.WorkingCalendar;
+import org.candour.domain.body.ChairNotSet;
+import org.candour.domain.body.Seat;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.quorum.QuorumNotSet;
+import org.candour.domain.quorum.vote.VotingNotSet;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.OnDate;
+import org.candour.domain.time.WindowCalculation;
+import org.candour.domain.time.WorkingCalendar;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -96,7 +96,10 @@ class PolicyTest {
               .filter(
                   o ->
                       o.onlyWhen()
-                          .map(c -> c.evaluate(facts).answer() != org.candour.criteria.Answer.NO)
+                          .map(
+                              c ->
+                                  c.evaluate(facts).answer()
+                                      != org.candour.domain.criteria.Answer.NO)
                           .orElse(true))
               .map(o -> o.id())
               .toList();

@@ -12,10 +12,10 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyFormSubmission;
 import org.candour.config.form.PolicySectionForm;
 import org.candour.config.form.RuleForm;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyChanges;
-import org.candour.config.plain.PolicyMarkdownRenderer;
-import org.candour.pathway.RetentionRules;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.config.prose.PolicyMarkdownRenderer;
+import org.candour.domain.pathway.RetentionRules;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package org.candour.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import org.candour.config.defect.FrameworkError;
-import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

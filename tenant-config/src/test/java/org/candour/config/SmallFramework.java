@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.FrameworkError;
-import org.candour.config.defect.FrameworkError.Kind;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.example.ExampleResult;
 
 /**

@@ -11,45 +11,45 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.body.Actor;
-import org.candour.body.AttendanceClass;
-import org.candour.body.MeetingMode;
-import org.candour.body.Seat;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Appointments;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.body.appointment.HoldsSeat;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.meetings.MeetingView;
-import org.candour.casework.request.Caller;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.TenantUser;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.request.Caller;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.criteria.Value;
+import org.candour.domain.body.Actor;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.OnDate;
+import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.access.VisibleCase;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStatus;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.ruling.Proposal;
-import org.candour.engine.ruling.Ruling;
-import org.candour.form.Field;
-import org.candour.form.PathwayQuestion;
-import org.candour.framework.Framework;
-import org.candour.framework.FrameworkHistory;
-import org.candour.journal.EntryBasis;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalSubject;
-import org.candour.pathway.Owner;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
-import org.candour.tenancy.PersonId;
-import org.candour.time.AtInstant;
-import org.candour.time.OnDate;
-import org.candour.time.WorkingCalendar;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
 
 /**
  * Test fixture for rendering pages: a fictional case under any framework, with every post and seat
@@ -91,7 +91,7 @@ public final class CasePageFixture {
   }
 
   private void appoint(
-      PersonId person, String agency, org.candour.body.appointment.Holding holding) {
+      PersonId person, String agency, org.candour.domain.body.appointment.Holding holding) {
     appointments.add(
         new Appointment(person, agency, holding, LocalDate.of(2010, 1, 1), Optional.empty()));
   }
@@ -198,7 +198,7 @@ public final class CasePageFixture {
   /** Checks whether any step could be done without a choice or a meeting. */
   public boolean anyDone() {
     return view().assessment().reviews().get(0).steps().stream()
-        .anyMatch(s -> s.state() == org.candour.engine.progress.StepStatus.State.MET);
+        .anyMatch(s -> s.state() == org.candour.engine.assessment.StepStatus.State.MET);
   }
 
   private static Proposal proposal(Instant at, List<JournalEvent> what) {

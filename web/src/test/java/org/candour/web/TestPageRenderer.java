@@ -1,9 +1,9 @@
 package org.candour.web;
 
 import java.util.Map;
-import org.candour.web.shared.CsrfField;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.TemplateRenderer;
+import org.candour.web.common.CsrfField;
+import org.candour.web.common.Page;
+import org.candour.web.common.TemplateRenderer;
 
 /** Renders a page as the server does. */
 public final class TestPageRenderer {

@@ -13,19 +13,19 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.CommandOptionsParser;
-import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.CommandOptionsParser;
+import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.json.WireCodes;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.actions.ActionView;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.CommandOptions;
-import org.candour.casework.command.TenantUser;
-import org.candour.edge.MaxBodySize;
-import org.candour.journal.JournalEvent.ActionReported.Progress;
+import org.candour.application.Casework;
+import org.candour.application.actions.ActionView;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.TenantUser;
+import org.candour.domain.journal.JournalEvent.ActionReported.Progress;
+import org.candour.http.MaxBodySize;
 
 /** REST endpoint for one action, available to its owner and to users with access to its case. */
 @Path("partnerships/{partnership}/cases/{reference}/actions/{action}")

@@ -4,11 +4,11 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.actions.ActionView;
-import org.candour.criteria.Value;
-import org.candour.engine.actions.ActionStatus;
-import org.candour.tenancy.PersonId;
-import org.candour.time.EventTime;
+import org.candour.application.actions.ActionView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.ActionStatus;
 
 /**
  * An action as visible to the caller.

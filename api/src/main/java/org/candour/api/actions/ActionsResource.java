@@ -10,12 +10,12 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Map;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.QueryParams;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.QueryParams;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.WireCodes;
-import org.candour.casework.Casework;
-import org.candour.casework.actions.ActionSearchCriteria;
+import org.candour.application.Casework;
+import org.candour.application.actions.ActionSearchCriteria;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint listing actions across all cases. */

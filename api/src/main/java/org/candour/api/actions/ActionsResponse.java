@@ -2,8 +2,8 @@ package org.candour.api.actions;
 
 import java.util.List;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.actions.ActionView;
-import org.candour.casework.request.ListRows;
+import org.candour.application.actions.ActionView;
+import org.candour.application.request.ListRows;
 
 /** A page of actions across all cases, soonest due first. */
 public record ActionsResponse(List<ActionResponse> actions, int page, int pages, long total)

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.RuleResponse;
-import org.candour.casework.closure.ClosureImpact;
-import org.candour.engine.closure.MovedDate;
-import org.candour.engine.progress.StepDeadline;
+import org.candour.application.calendar.ClosureImpact;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.calendar.MovedDate;
 
 /**
  * A preview of the deadlines that would move if days were closed or reopened. Nothing is stored.

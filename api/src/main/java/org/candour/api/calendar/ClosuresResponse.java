@@ -5,9 +5,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.closure.ClosureView;
-import org.candour.engine.closure.Closure;
-import org.candour.time.SkippedDay;
+import org.candour.application.calendar.ClosureView;
+import org.candour.domain.time.SkippedDay;
+import org.candour.engine.calendar.Closure;
 
 /**
  * A partnership's non-working days.

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.json.WireCodes;
-import org.candour.casework.command.Command;
-import org.candour.journal.JournalEvent.AnswerAgreed;
-import org.candour.tenancy.PersonId;
+import org.candour.application.command.Command;
+import org.candour.domain.journal.JournalEvent.AnswerAgreed;
+import org.candour.domain.tenancy.PersonId;
 
 /** Parses requests for case access commands. The {@code do} field selects the command. */
 public final class AccessCommandParser {

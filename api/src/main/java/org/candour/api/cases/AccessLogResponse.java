@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.request.ListRows;
-import org.candour.casework.store.ReadKind;
+import org.candour.application.request.ListRows;
+import org.candour.application.store.ReadKind;
 
 /** A page of the access log, including refused attempts. */
 public record AccessLogResponse(List<Row> readings, int page, int pages, long total)

@@ -2,9 +2,9 @@ package org.candour.api.cases;
 
 import java.util.List;
 import org.candour.api.json.JsonRequest;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.Command.AgreeActions.Agreed;
-import org.candour.framework.Framework;
+import org.candour.application.command.Command;
+import org.candour.application.command.Command.AgreeActions.Agreed;
+import org.candour.domain.framework.Framework;
 
 /** Parses the commands with which the business unit manages recommendations and actions. */
 final class ActionCommandParser {

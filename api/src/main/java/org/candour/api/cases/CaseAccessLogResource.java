@@ -8,10 +8,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.QueryParams;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.QueryParams;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
+import org.candour.application.Casework;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.access.AccessView;
+import org.candour.application.access.AccessView;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.access.AccessDecision;
-import org.candour.time.EventTime;
 
 /** The users who have access to a case, with the reasons. */
 public record CaseAccessResponse(

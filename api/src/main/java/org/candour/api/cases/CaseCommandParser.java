@@ -11,15 +11,15 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.json.WireCodes;
 import org.candour.api.view.ErasureCommandParser;
 import org.candour.api.view.FrameworkAnswerParsers;
-import org.candour.casework.command.Command;
-import org.candour.criteria.Value;
-import org.candour.framework.Framework;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.Agreed;
-import org.candour.journal.JournalEvent.RecordAnswered;
-import org.candour.journal.JournalEvent.ScrutinyNoted.Note;
-import org.candour.pathway.ReviewType;
-import org.candour.tenancy.PersonId;
+import org.candour.application.command.Command;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Agreed;
+import org.candour.domain.journal.JournalEvent.RecordAnswered;
+import org.candour.domain.journal.JournalEvent.ScrutinyNoted.Note;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PersonId;
 
 /** Parses requests for case commands. The {@code do} field selects the command. */
 public final class CaseCommandParser {

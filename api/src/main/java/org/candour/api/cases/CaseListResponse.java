@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.request.ListRows;
-import org.candour.time.EventTime;
+import org.candour.application.request.ListRows;
+import org.candour.domain.time.EventTime;
 
 /**
  * A page of cases, or the cases changed since a cursor.

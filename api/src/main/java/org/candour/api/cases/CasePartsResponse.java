@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.api.edge.ResponseContentTag;
+import org.candour.api.filter.ResponseContentTag;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.WireCodes;
 import org.candour.api.problem.ReasonResponse;
 import org.candour.api.view.DueResponse;
-import org.candour.time.EventTime;
+import org.candour.domain.time.EventTime;
 import org.jspecify.annotations.Nullable;
 
 /**

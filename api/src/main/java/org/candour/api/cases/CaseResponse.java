@@ -4,15 +4,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.api.edge.ResponseContentTag;
+import org.candour.api.filter.ResponseContentTag;
 import org.candour.api.problem.ReasonResponse;
 import org.candour.api.problem.RuleResponse;
 import org.candour.api.view.DueResponse;
-import org.candour.casework.cases.CaseView;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.access.PaperStatus;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.time.EventTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
 
 /**
  * A case with its assessment.

@@ -8,12 +8,12 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.JsonRequest;
-import org.candour.casework.Casework;
-import org.candour.casework.command.TenantUser;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.command.TenantUser;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /** REST endpoint for case search. Uses POST to keep names out of URLs. */
 @Path("partnerships/{partnership}/find")

@@ -3,9 +3,9 @@ package org.candour.api.cases;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.request.ListRows;
-import org.candour.casework.search.SearchResults;
-import org.candour.time.EventTime;
+import org.candour.application.request.ListRows;
+import org.candour.application.search.SearchResults;
+import org.candour.domain.time.EventTime;
 
 /**
  * The results of a search.

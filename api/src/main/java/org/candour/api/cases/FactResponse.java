@@ -2,10 +2,10 @@ package org.candour.api.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.criteria.Facts;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.framework.Framework;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
 
 /** A case fact, as a structured value and as text. */
 public record FactResponse(String id, String label, Value value, String words) {

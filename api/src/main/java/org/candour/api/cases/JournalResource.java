@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.Compressed;
-import org.candour.api.edge.QueryParams;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.Compressed;
+import org.candour.api.filter.QueryParams;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
 import org.candour.api.view.HashChainCheckResponse;
 import org.candour.api.view.JournalEntryResponse;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.journal.JournalReader;
-import org.candour.casework.store.ReadKind;
-import org.candour.casework.store.StoredEntry;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.TenantUser;
+import org.candour.application.journal.JournalReader;
+import org.candour.application.store.ReadKind;
+import org.candour.application.store.StoredEntry;
 import org.jspecify.annotations.Nullable;
 
 /**

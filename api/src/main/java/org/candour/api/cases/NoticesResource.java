@@ -7,9 +7,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
+import org.candour.application.Casework;
 
 /**
  * REST endpoint for the notices that the caller currently has to give in a case, with their email

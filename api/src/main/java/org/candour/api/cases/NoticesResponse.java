@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.mail.NoticeView;
-import org.candour.pathway.ReviewType;
+import org.candour.application.mail.NoticeView;
+import org.candour.domain.pathway.ReviewType;
 
 /** The notices that a case currently requires. */
 public record NoticesResponse(List<Notice> notices) implements JsonResponse {

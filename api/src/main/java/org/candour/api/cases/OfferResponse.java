@@ -3,7 +3,7 @@ package org.candour.api.cases;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.problem.ReasonResponse;
-import org.candour.engine.progress.Offer;
+import org.candour.engine.assessment.Offer;
 
 /**
  * A possible next act, with every reason why it would be refused.

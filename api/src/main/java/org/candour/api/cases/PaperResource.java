@@ -7,10 +7,10 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.edge.Heavy;
+import org.candour.application.Casework;
+import org.candour.http.Heavy;
 
 /** REST endpoint for a review paper, assembled from recorded answers. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/papers/{paper}")

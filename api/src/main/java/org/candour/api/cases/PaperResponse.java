@@ -3,10 +3,10 @@ package org.candour.api.cases;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.cases.PaperView;
+import org.candour.application.cases.PaperView;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
-import org.candour.time.EventTime;
 
 /**
  * The assembled content of a review paper.

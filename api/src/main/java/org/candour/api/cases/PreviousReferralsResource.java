@@ -8,15 +8,15 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.view.FrameworkAnswerParsers;
-import org.candour.casework.Casework;
-import org.candour.casework.request.Caller;
-import org.candour.criteria.Facts;
-import org.candour.edge.MaxBodySize;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Facts;
+import org.candour.http.MaxBodySize;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /**
  * REST endpoint that finds earlier cases about the same person. Uses POST to keep names out of

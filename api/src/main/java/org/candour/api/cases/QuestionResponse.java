@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.api.problem.RuleResponse;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.form.GroupSubfield;
-import org.candour.form.PathwayQuestion;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.form.PathwayQuestion;
 
 /**
  * A question asked as part of an act.

@@ -6,12 +6,12 @@ import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.RuleResponse;
 import org.candour.api.view.FindingResponse;
-import org.candour.casework.request.Caller;
-import org.candour.criteria.Criterion;
-import org.candour.criteria.Facts;
-import org.candour.form.Field;
-import org.candour.framework.Framework;
-import org.candour.pathway.ReviewType;
+import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
 
 /**
  * The referral forms defined by the policy in force.

@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.candour.api.problem.ReasonResponse;
 import org.candour.api.problem.RuleResponse;
 import org.candour.api.view.FindingResponse;
-import org.candour.engine.progress.ReviewEnding;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.pathway.WeightedCriterion;
-import org.candour.time.EventTime;
+import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.ReviewEnding;
+import org.candour.engine.assessment.ReviewStatus;
 
 /**
  * A review within a case: its criteria tests with their sub-conditions, its steps and the possible

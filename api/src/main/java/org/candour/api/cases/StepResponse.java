@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.candour.api.problem.ReasonResponse;
 import org.candour.api.problem.RuleResponse;
 import org.candour.api.view.DueResponse;
-import org.candour.engine.progress.StepStatus;
-import org.candour.pathway.Step;
-import org.candour.time.EventTime;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.StepStatus;
 
 /**
  * A review step and its status.

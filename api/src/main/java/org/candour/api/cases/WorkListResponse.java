@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.view.MeetingRowResponse;
-import org.candour.casework.request.ListRows;
-import org.candour.time.EventTime;
+import org.candour.application.request.ListRows;
+import org.candour.domain.time.EventTime;
 
 /** The work list: tasks due, summary counts and upcoming meetings. */
 public record WorkListResponse(

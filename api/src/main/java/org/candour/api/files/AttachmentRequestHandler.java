@@ -8,17 +8,17 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
-import org.candour.api.edge.CommandOptionsParser;
-import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.filter.CommandOptionsParser;
+import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.files.AttachmentService;
-import org.candour.casework.files.AttachmentTarget;
-import org.candour.casework.files.FileView;
-import org.candour.casework.files.IncomingFile;
-import org.candour.edge.BodySizeLimits;
-import org.candour.edge.FileDownloadResponse;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileView;
+import org.candour.application.files.IncomingFile;
+import org.candour.http.BodySizeLimits;
+import org.candour.http.FileDownloadResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Request handling shared by the case and meeting file endpoints. */

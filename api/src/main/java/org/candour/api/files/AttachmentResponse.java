@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.files.FileView;
-import org.candour.journal.ReviewStepKey;
+import org.candour.application.files.FileView;
+import org.candour.domain.journal.ReviewStepKey;
 
 /**
  * An attached file.

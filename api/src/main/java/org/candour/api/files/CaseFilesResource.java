@@ -17,11 +17,11 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.InvalidRequestException;
-import org.candour.casework.files.AttachmentTarget;
-import org.candour.edge.MaxBodySize;
-import org.candour.journal.ReviewStepKey;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.http.MaxBodySize;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for files attached to a case or its steps. */

@@ -16,9 +16,9 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.casework.files.AttachmentTarget;
-import org.candour.edge.MaxBodySize;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.http.MaxBodySize;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for files attached to a meeting. */

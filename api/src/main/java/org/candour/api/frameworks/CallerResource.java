@@ -9,9 +9,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Set;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.request.Caller;
+import org.candour.application.request.Caller;
 
 /**
  * REST endpoint for the caller's roles in a partnership.

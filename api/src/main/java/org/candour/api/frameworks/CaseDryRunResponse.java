@@ -5,9 +5,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.moves.DryRunView;
-import org.candour.casework.store.moves.DryRunRepository.TrialRow;
-import org.candour.engine.trial.CaseDifference;
+import org.candour.application.casemigration.DryRunView;
+import org.candour.application.store.moves.DryRunRepository.TrialRow;
+import org.candour.engine.dryrun.CaseDifference;
 
 /**
  * The findings so far of a dry run: what a policy would change for open cases.

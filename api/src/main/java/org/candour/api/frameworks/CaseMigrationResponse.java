@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.moves.CaseMigrationView;
+import org.candour.application.casemigration.CaseMigrationView;
 
 /**
  * The progress of migrating open cases to a framework version.

@@ -9,13 +9,13 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.moves.DryRunService;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.casemigration.DryRunService;
+import org.candour.application.command.TenantUser;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.proof.ByteString;
 
 /** REST endpoint for a dry run of a policy draft against open cases. */

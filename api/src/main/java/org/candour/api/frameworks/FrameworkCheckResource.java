@@ -11,19 +11,19 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.JsonResponse;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
-import org.candour.edge.MaxBodySize;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.tenancy.PartnershipId;
-import org.candour.time.LondonTime;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.MaxBodySize;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /**
  * REST endpoint that checks a framework without publishing it, or runs examples against a published

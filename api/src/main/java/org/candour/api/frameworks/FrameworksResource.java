@@ -11,12 +11,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.StoredFramework;
+import org.candour.application.Casework;
+import org.candour.application.request.Caller;
+import org.candour.application.store.StoredFramework;
 
 /** REST endpoint for the published versions of a partnership's framework. */
 @Path("partnerships/{partnership}/frameworks")

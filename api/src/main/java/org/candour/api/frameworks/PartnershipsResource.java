@@ -7,9 +7,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.Casework;
+import org.candour.application.Casework;
 
 /** REST endpoint listing the partnerships in which the caller has a role. */
 @Path("partnerships")

@@ -7,11 +7,11 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyMarkdownRenderer;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyMarkdownRenderer;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /** REST endpoint for a published version in plain English, as JSON or Markdown. */
 @Path("partnerships/{partnership}/frameworks")

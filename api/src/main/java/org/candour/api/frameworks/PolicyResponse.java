@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.RuleResponse;
-import org.candour.config.plain.Glossary;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyChapter;
-import org.candour.config.plain.PolicyClause;
-import org.candour.config.plain.PolicyStatement;
-import org.candour.rule.RuleDescription;
+import org.candour.config.prose.Glossary;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChapter;
+import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyStatement;
+import org.candour.domain.rule.RuleDescription;
 
 /** A policy in plain English, with the rule behind each statement. */
 public record PolicyResponse(

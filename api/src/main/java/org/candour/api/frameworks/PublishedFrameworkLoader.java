@@ -3,10 +3,10 @@ package org.candour.api.frameworks;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.request.Caller;
+import org.candour.application.Casework;
+import org.candour.application.request.Caller;
 import org.candour.config.FrameworkReader;
-import org.candour.framework.Framework;
+import org.candour.domain.framework.Framework;
 
 /** Loads and parses published versions of a partnership's framework. */
 @RequestScoped

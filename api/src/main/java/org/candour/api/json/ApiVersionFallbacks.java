@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.candour.casework.store.ReadKind;
-import org.candour.form.FieldKind;
-import org.candour.journal.JournalEvent;
+import org.candour.application.store.ReadKind;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.JournalEvent;
 
 /**
  * Fallbacks for codes added after the first API version, keyed by enum constant or class. A client

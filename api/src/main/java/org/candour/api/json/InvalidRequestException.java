@@ -1,7 +1,7 @@
 package org.candour.api.json;
 
 import java.util.List;
-import org.candour.rule.Reason;
+import org.candour.domain.rule.Reason;
 
 /**
  * Thrown when a request cannot be parsed or is invalid. Carries all errors found, each with its

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.criteria.Value;
-import org.candour.form.Chronology;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.form.GroupSubfield;
-import org.candour.time.OnDate;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.time.OnDate;
 
 /**
  * Parses JSON answers using a framework's field definitions, which determine whether a string is a

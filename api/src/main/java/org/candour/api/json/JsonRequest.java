@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
-import org.candour.form.FieldKind;
-import org.candour.form.TextInput;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
-import org.candour.time.EventTime;
-import org.candour.time.OnDate;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OnDate;
 
 /**
  * A JSON request body, read field by field.

@@ -15,14 +15,14 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.candour.body.appointment.Holding;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.casework.journal.AppointmentRowMapper;
-import org.candour.criteria.Value;
-import org.candour.rule.RuleId;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
-import org.candour.time.EventTime;
+import org.candour.application.journal.AppointmentRowMapper;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.RuleId;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
 
 /**
  * Jackson configuration for responses: ISO 8601 dates, kebab-case codes and absent values omitted.

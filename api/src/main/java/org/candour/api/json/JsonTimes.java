@@ -6,10 +6,10 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.candour.time.AtInstant;
-import org.candour.time.EventTime;
-import org.candour.time.LondonTime;
-import org.candour.time.OnDate;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
 
 /** Parses and formats dates and instants in ISO 8601. An instant must have a UTC offset. */
 public final class JsonTimes {

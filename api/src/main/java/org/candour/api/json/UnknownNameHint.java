@@ -2,7 +2,7 @@ package org.candour.api.json;
 
 import java.util.Collection;
 import java.util.List;
-import org.candour.rule.SpellingSuggester;
+import org.candour.domain.rule.SpellingSuggester;
 
 /** Suggests what to send instead of an unknown name. */
 final class UnknownNameHint {

@@ -8,12 +8,12 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.letters.LetterKind;
-import org.candour.edge.Heavy;
-import org.candour.edge.LetterDownloadResponse;
+import org.candour.application.Casework;
+import org.candour.application.letters.LetterKind;
+import org.candour.http.Heavy;
+import org.candour.http.LetterDownloadResponse;
 
 /** REST endpoint that generates a draft letter about a review as a Word document. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/letters/{letter}")

@@ -3,7 +3,7 @@ package org.candour.api.meetings;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.problem.RuleResponse;
-import org.candour.body.AgendaItem;
+import org.candour.domain.body.AgendaItem;
 
 /**
  * A standing item that the framework puts on a body's agenda.

@@ -2,9 +2,9 @@ package org.candour.api.meetings;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.AttendanceClass;
-import org.candour.body.Attendee;
-import org.candour.body.MeetingMode;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.MeetingMode;
 
 /** A meeting attendee, with their seat if they have one. */
 public record AttendeeResponse(

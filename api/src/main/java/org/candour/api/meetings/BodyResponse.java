@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.meetings.BodyView;
+import org.candour.application.meetings.BodyView;
 
 /**
  * A body's recurring meetings and duties outside any review.

@@ -9,12 +9,12 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.json.WireCodes;
 import org.candour.api.view.ErasureCommandParser;
 import org.candour.api.view.FrameworkAnswerParsers;
-import org.candour.body.AttendanceClass;
-import org.candour.body.MeetingMode;
-import org.candour.casework.command.Command;
-import org.candour.framework.Framework;
-import org.candour.quorum.vote.Ballot;
-import org.candour.quorum.vote.Vote;
+import org.candour.application.command.Command;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
 
 /** Parses requests for meeting and duty commands. The {@code do} field selects the command. */
 public final class MeetingCommandParser {

@@ -6,12 +6,12 @@ import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ReasonResponse;
 import org.candour.api.view.JournalEntryResponse;
-import org.candour.body.MeetingMode;
-import org.candour.casework.meetings.MeetingView;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingStatus;
-import org.candour.tenancy.PersonId;
-import org.candour.time.EventTime;
 
 /**
  * A meeting of a body, with its attendance and the quorum for each item.

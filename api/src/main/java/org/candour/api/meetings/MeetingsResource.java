@@ -14,22 +14,22 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.CommandOptionsParser;
-import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.CommandOptionsParser;
+import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
 import org.candour.api.view.MeetingRowResponse;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.CommandOptions;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.meetings.BodyView;
-import org.candour.casework.meetings.MeetingView;
-import org.candour.casework.meetings.MemberAttendanceRow;
-import org.candour.casework.request.Caller;
-import org.candour.edge.MaxBodySize;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.TenantUser;
+import org.candour.application.meetings.BodyView;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.MemberAttendanceRow;
+import org.candour.application.request.Caller;
+import org.candour.http.MaxBodySize;
 
 /** REST endpoint for a partnership's bodies and their meetings. */
 @Path("partnerships/{partnership}")

@@ -1,7 +1,7 @@
 package org.candour.api.meetings;
 
 import java.util.List;
-import org.candour.quorum.QuorumVerdict;
+import org.candour.domain.quorum.QuorumVerdict;
 
 /** Whether a meeting is quorate for an item, as text and as structured data. */
 public record QuorumResponse(

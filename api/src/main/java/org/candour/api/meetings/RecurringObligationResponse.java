@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.candour.api.problem.RuleResponse;
 import org.candour.api.view.DueResponse;
-import org.candour.body.frequency.ExpectedOccurrence;
+import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.engine.meetings.RecurringObligation;
 
 /**

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.problem.RuleResponse;
 import org.candour.api.view.DueResponse;
-import org.candour.body.frequency.Frequency;
-import org.candour.casework.meetings.BodyView;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.DutyDone;
-import org.candour.pathway.RecurringDuty;
-import org.candour.time.EventTime;
+import org.candour.application.meetings.BodyView;
+import org.candour.domain.body.frequency.Frequency;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.DutyDone;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.time.EventTime;
 
 /**
  * A standing duty outside any review, with its status.

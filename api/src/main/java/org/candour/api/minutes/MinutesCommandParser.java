@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.json.JsonRequest;
-import org.candour.casework.command.Command;
+import org.candour.application.command.Command;
 
 /** Parses requests for minutes commands. The {@code do} field selects the command. */
 public final class MinutesCommandParser {

@@ -13,21 +13,21 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.CommandOptionsParser;
-import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.CommandOptionsParser;
+import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.minutes.MinutesResponse.WaitingMinutes;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.CommandOptions;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.minutes.MinutesPaper;
-import org.candour.casework.minutes.MinutesView;
-import org.candour.edge.Heavy;
-import org.candour.edge.MaxBodySize;
-import org.candour.edge.PaperDownload;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.TenantUser;
+import org.candour.application.minutes.MinutesPaper;
+import org.candour.application.minutes.MinutesView;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+import org.candour.http.PaperDownload;
 
 /** REST endpoint for meeting minutes. */
 @Path("partnerships/{partnership}")

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.packs.PackResponse;
 import org.candour.api.packs.PackResponse.PassageResponse;
-import org.candour.casework.minutes.MinutesPart;
-import org.candour.casework.minutes.MinutesView;
-import org.candour.time.EventTime;
+import org.candour.application.minutes.MinutesPart;
+import org.candour.application.minutes.MinutesView;
+import org.candour.domain.time.EventTime;
 
 /**
  * Minutes as visible to the caller.

@@ -12,13 +12,13 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.notes.NoteService;
-import org.candour.edge.MaxBodySize;
-import org.candour.form.TextInput;
+import org.candour.application.Casework;
+import org.candour.application.notes.NoteService;
+import org.candour.domain.form.TextInput;
+import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the caller's notes and tasks on a case, which no other user can read. */
 @Path("partnerships/{partnership}/cases/{reference}/notes")

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.notes.PrivateNote;
+import org.candour.application.notes.PrivateNote;
 
 /** The caller's private notes on a case. */
 public record PrivateNotesResponse(List<NoteResponse> notes) implements JsonResponse {

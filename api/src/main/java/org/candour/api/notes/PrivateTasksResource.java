@@ -7,8 +7,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.casework.Casework;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.application.Casework;
 
 /** REST endpoint for the caller's private tasks across all cases. */
 @Path("partnerships/{partnership}/tasks")

@@ -3,7 +3,7 @@ package org.candour.api.notes;
 import java.time.LocalDate;
 import java.util.List;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.notes.PrivateTask;
+import org.candour.application.notes.PrivateTask;
 
 /** The caller's open private tasks across all cases. */
 public record PrivateTasksResponse(List<TaskResponse> tasks) implements JsonResponse {

@@ -12,15 +12,15 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.packs.PackService;
-import org.candour.casework.packs.PackTarget;
-import org.candour.edge.Heavy;
-import org.candour.edge.MaxBodySize;
-import org.candour.edge.PackDownloadResponse;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackTarget;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+import org.candour.http.PackDownloadResponse;
 
 /** REST endpoint for a meeting's packs. */
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs")

@@ -6,11 +6,11 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.Problem;
 import org.candour.api.problem.ProblemException;
 import org.candour.api.problem.ProblemType;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.packs.PackService;
-import org.candour.casework.packs.PackTarget;
-import org.candour.casework.packs.PackView;
-import org.candour.rule.Reason;
+import org.candour.application.command.TenantUser;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackTarget;
+import org.candour.application.packs.PackView;
+import org.candour.domain.rule.Reason;
 
 /** Handles requests to save the caller's private note on a part of a pack. */
 final class PackNoteRequestHandler {

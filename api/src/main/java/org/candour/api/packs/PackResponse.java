@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.files.FileView;
-import org.candour.casework.packs.PackView;
-import org.candour.casework.store.packs.PackCopyRow;
-import org.candour.casework.store.packs.PackFailure;
-import org.candour.printing.Booklet.UnprintableReason;
-import org.candour.printing.Passage;
+import org.candour.application.files.FileView;
+import org.candour.application.packs.PackView;
+import org.candour.application.store.packs.PackCopyRow;
+import org.candour.application.store.packs.PackFailure;
+import org.candour.document.pdf.Booklet.UnprintableReason;
+import org.candour.document.pdf.Passage;
 
 /**
  * A pack as visible to the caller.

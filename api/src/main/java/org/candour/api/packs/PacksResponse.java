@@ -3,7 +3,7 @@ package org.candour.api.packs;
 import java.time.Instant;
 import java.util.List;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.packs.PackListView;
+import org.candour.application.packs.PackListView;
 
 /**
  * The packs of a meeting or review.

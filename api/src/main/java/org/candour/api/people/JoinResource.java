@@ -11,17 +11,17 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.command.Outcome;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.operating.InvitationLinkService;
-import org.candour.operating.InvitationLinkService.InvitationDetails;
-import org.candour.operating.InvitationLinkService.Standing;
+import org.candour.application.admin.InvitationLinkService;
+import org.candour.application.admin.InvitationLinkService.InvitationDetails;
+import org.candour.application.admin.InvitationLinkService.Standing;
+import org.candour.application.command.Outcome;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /** REST endpoint with which the caller accepts an invitation to a partnership. */
 @Path("join")

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.mail.MailView;
+import org.candour.application.mail.MailView;
 
 /**
  * The caller's email preferences and, for the business unit, undelivered emails.

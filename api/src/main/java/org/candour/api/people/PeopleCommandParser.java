@@ -10,16 +10,16 @@ import org.candour.api.json.WireCodes;
 import org.candour.api.people.PeopleResponse.Kind;
 import org.candour.api.view.ErasureCommandParser;
 import org.candour.api.view.FrameworkAnswerParsers;
-import org.candour.body.appointment.CoverPeriod;
-import org.candour.body.appointment.Deputises;
-import org.candour.body.appointment.Holding;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.body.appointment.HoldsSeat;
-import org.candour.body.appointment.WorksFor;
-import org.candour.casework.command.Command;
-import org.candour.framework.Framework;
-import org.candour.journal.JournalEvent.AppointmentEnded.Because;
-import org.candour.tenancy.PersonId;
+import org.candour.application.command.Command;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded.Because;
+import org.candour.domain.tenancy.PersonId;
 
 /** Parses requests for commands about people. The {@code do} field selects the command. */
 public final class PeopleCommandParser {

@@ -9,25 +9,25 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.RuleResponse;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.CoverPeriod;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.casework.journal.AppointmentRowMapper;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.ListRows;
-import org.candour.casework.secret.IssuedInvitationLink;
-import org.candour.edge.PublicUrl;
+import org.candour.application.crypto.IssuedInvitationLink;
+import org.candour.application.journal.AppointmentRowMapper;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.ListRows;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
 import org.candour.engine.people.Vacancy;
 import org.candour.engine.people.VacantAgencyPost;
-import org.candour.journal.JournalEvent.AppointmentEnded;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
-import org.candour.wording.FrameworkNames;
-import org.candour.wording.NameComparator;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.text.NameComparator;
+import org.candour.http.PublicUrl;
 
 /**
  * A partnership's people and their appointments.

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.frameworks.FrameworkCheckResource.DefectResponse;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.PolicyTextService;
-import org.candour.casework.store.policy.ChangedSentence;
-import org.candour.casework.store.policy.DraftRow;
-import org.candour.casework.store.policy.RevisionRow;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.application.store.policy.RevisionRow;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 

@@ -12,16 +12,16 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.frameworks.CaseDryRunResponse;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.moves.DryRunService;
-import org.candour.edge.MaxBodySize;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.casemigration.DryRunService;
+import org.candour.application.command.Command;
+import org.candour.application.command.TenantUser;
+import org.candour.http.MaxBodySize;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.proof.ByteString;
 
 /**

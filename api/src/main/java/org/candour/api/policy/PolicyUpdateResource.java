@@ -9,15 +9,15 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.policy.PolicyUpdateService;
-import org.candour.casework.store.policy.ChangedSentence;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.command.TenantUser;
+import org.candour.application.policy.PolicyUpdateService;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /** The offer of a newer bundled version of the partnership's framework. */
 @Path("partnerships/{partnership}/policy/update")

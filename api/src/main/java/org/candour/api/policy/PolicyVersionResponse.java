@@ -4,18 +4,18 @@ import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.CommandOptions;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.policy.InheritedChanges;
-import org.candour.casework.policy.RevertingVersion;
-import org.candour.casework.policy.VersionService;
-import org.candour.casework.policy.VersionView;
-import org.candour.casework.store.policy.ChangedSentence;
-import org.candour.tenancy.PersonId;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.TenantUser;
+import org.candour.application.policy.InheritedChanges;
+import org.candour.application.policy.RevertingVersion;
+import org.candour.application.policy.VersionService;
+import org.candour.application.policy.VersionView;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * A policy version and its status, from submission for approval onwards.

@@ -13,15 +13,15 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.CommandOptionsParser;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.json.JsonRequest;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.policy.VersionView;
-import org.candour.edge.MaxBodySize;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.policy.VersionView;
+import org.candour.http.MaxBodySize;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /** REST endpoint for proposed versions and their approval by a second person. */
 @Path("partnerships/{partnership}/proposals")

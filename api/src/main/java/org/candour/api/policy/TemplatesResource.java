@@ -9,17 +9,17 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.QueryParams;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.QueryParams;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.policy.TemplateView;
-import org.candour.casework.policy.VersionView;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.policy.ChangedSentence;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.policy.TemplateView;
+import org.candour.application.policy.VersionView;
+import org.candour.application.request.Caller;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package org.candour.api.problem;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.rule.Reason;
+import org.candour.domain.rule.Reason;
 
 /**
  * An RFC 9457 problem details body, extended with all reasons.

@@ -11,10 +11,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.MalformedJsonException;
-import org.candour.casework.store.DatabaseUnavailableException;
-import org.candour.casework.store.WriteConflictException;
-import org.candour.edge.RequestId;
-import org.candour.edge.SanitisedException;
+import org.candour.application.store.DatabaseUnavailableException;
+import org.candour.application.store.WriteConflictException;
+import org.candour.http.RequestId;
+import org.candour.http.SanitisedException;
 
 /**
  * Maps any exception to a problem response. Details of internal errors are logged and never

@@ -2,7 +2,7 @@ package org.candour.api.problem;
 
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.rule.Reason;
+import org.candour.domain.rule.Reason;
 
 /** Factories for problems raised in several places, so that their wording is identical. */
 public final class Problems {

@@ -2,7 +2,7 @@ package org.candour.api.problem;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.rule.Reason;
+import org.candour.domain.rule.Reason;
 
 /** A reason for an error or refusal, with its remedy, rule and field where they apply. */
 public record ReasonResponse(

@@ -2,9 +2,9 @@ package org.candour.api.problem;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Rule;
-import org.candour.rule.RuleId;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.RuleId;
 
 /**
  * A partnership's rule, with its citation in the source document.

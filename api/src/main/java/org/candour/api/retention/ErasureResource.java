@@ -18,19 +18,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.CommandOptionsParser;
-import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.CommandOptionsParser;
+import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.CommandOptions;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.erasure.ErasureScope;
-import org.candour.casework.erasure.StoredData;
-import org.candour.edge.MaxBodySize;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.TenantUser;
+import org.candour.application.erasure.ErasureScope;
+import org.candour.application.erasure.StoredData;
+import org.candour.http.MaxBodySize;
 
 /** Lists, previews and erases stored data. For the business unit only. */
 @Path("partnerships/{partnership}/erasure")

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.json.JsonRequest;
-import org.candour.casework.command.Command;
+import org.candour.application.command.Command;
 
 /**
  * Parses requests to place or lift a hold or to erase a record. The {@code do} field selects the

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ReasonResponse;
 import org.candour.api.problem.RuleResponse;
-import org.candour.casework.retention.RetainedRecordId;
-import org.candour.casework.retention.RetentionView;
+import org.candour.application.retention.RetainedRecordId;
+import org.candour.application.retention.RetentionView;
 
 /**
  * The retention status of one record.

@@ -3,8 +3,8 @@ package org.candour.api.retention;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.erasure.ErasureImpact;
-import org.candour.casework.erasure.StoredData;
+import org.candour.application.erasure.ErasureImpact;
+import org.candour.application.erasure.StoredData;
 
 /** What is stored in one record, and what else erasing the requested items would change. */
 public record StoredDataResponse(

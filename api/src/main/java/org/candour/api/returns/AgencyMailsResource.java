@@ -7,10 +7,10 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.command.TenantUser;
+import org.candour.application.Casework;
+import org.candour.application.command.TenantUser;
 
 /** REST endpoint showing when each agency was last emailed about a request in a case. */
 @Path("partnerships/{partnership}/cases/{reference}/agency-mails")

@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.view.FrameworkAnswerParsers;
-import org.candour.casework.command.Command;
-import org.candour.casework.returns.ReturnLocator;
-import org.candour.framework.Framework;
+import org.candour.application.command.Command;
+import org.candour.application.returns.ReturnLocator;
+import org.candour.domain.framework.Framework;
 
 /** Parses requests for an agency's return commands. The {@code do} field selects the command. */
 public final class ReturnCommandParser {

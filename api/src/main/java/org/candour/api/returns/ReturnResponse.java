@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.cases.QuestionResponse;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.returns.ReturnView;
-import org.candour.criteria.Value;
-import org.candour.form.Option;
-import org.candour.time.EventTime;
+import org.candour.application.returns.ReturnView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
+import org.candour.domain.time.EventTime;
 
 /**
  * The return of an agency, as its people see it.

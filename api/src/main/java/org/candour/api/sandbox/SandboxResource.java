@@ -14,21 +14,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
 import org.candour.api.problem.Problems;
-import org.candour.casework.command.Outcome;
-import org.candour.casework.request.Caller;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.operating.sandbox.SandboxService;
-import org.candour.operating.sandbox.SandboxState;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.application.admin.sandbox.SandboxService;
+import org.candour.application.admin.sandbox.SandboxState;
+import org.candour.application.command.Outcome;
+import org.candour.application.request.Caller;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /**
  * REST endpoint for managing a partnership's sandbox, under the same rules as the pages. Work

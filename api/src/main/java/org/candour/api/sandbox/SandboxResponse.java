@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.store.opening.SandboxPolicyRef;
-import org.candour.operating.sandbox.SandboxState;
-import org.candour.tenancy.PersonId;
+import org.candour.application.admin.sandbox.SandboxState;
+import org.candour.application.store.opening.SandboxPolicyRef;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * The state of a sandbox.

@@ -8,13 +8,13 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.time.InstantSource;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.command.InclusiveDateRange;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.scrutiny.ScrutinyStatisticsService;
-import org.candour.tenancy.PersonId;
+import org.candour.application.command.InclusiveDateRange;
+import org.candour.application.comparison.ScrutinyStatisticsService;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint comparing statistics across partnerships. */

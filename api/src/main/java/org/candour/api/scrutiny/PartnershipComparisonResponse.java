@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
+import org.candour.application.comparison.ReviewComparison;
+import org.candour.application.comparison.ScrutinyConcern;
+import org.candour.application.comparison.SuppressibleFigure;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
-import org.candour.scrutiny.ReviewComparison;
-import org.candour.scrutiny.ScrutinyConcern;
-import org.candour.scrutiny.SuppressibleFigure;
 
 /**
  * Statistics compared across partnerships by common review type and stage, with small numbers

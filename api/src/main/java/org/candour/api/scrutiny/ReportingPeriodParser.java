@@ -2,10 +2,10 @@ package org.candour.api.scrutiny;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import org.candour.api.edge.QueryParams;
+import org.candour.api.filter.QueryParams;
 import org.candour.api.json.InvalidRequestException;
-import org.candour.casework.command.InclusiveDateRange;
-import org.candour.time.LondonTime;
+import org.candour.application.command.InclusiveDateRange;
+import org.candour.domain.time.LondonTime;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a reporting period from the {@code from} and {@code to} query parameters. */

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
+import org.candour.application.comparison.ScrutinyConcern;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
-import org.candour.scrutiny.ScrutinyConcern;
 
 /** The individual reviews behind a partnership's statistics. */
 public record ReviewStatisticsResponse(LocalDate from, LocalDate to, List<Review> reviews)

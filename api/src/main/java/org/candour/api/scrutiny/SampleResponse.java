@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.scrutiny.SampleView;
+import org.candour.application.scrutiny.SampleView;
 
 /**
  * An audit sample, with the result of repeating the draw.

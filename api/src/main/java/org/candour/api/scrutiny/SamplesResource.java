@@ -13,17 +13,17 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.candour.api.edge.ApiCallerResolver;
-import org.candour.api.edge.CommandOptionsParser;
-import org.candour.api.edge.OutcomeResponses;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.CommandOptionsParser;
+import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.CommandOptions;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
 import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /**
  * REST endpoint for audit samples of a partnership's cases, available to users who scrutinise or

@@ -3,9 +3,9 @@ package org.candour.api.subjectaccess;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
-import org.candour.casework.request.ListRows;
-import org.candour.casework.search.NotSearched;
-import org.candour.casework.subjectaccess.SubjectAccessResults;
+import org.candour.application.request.ListRows;
+import org.candour.application.search.NotSearched;
+import org.candour.application.subjectaccess.SubjectAccessResults;
 
 /** One page of the search for a person. */
 public record PersonSearchResponse(

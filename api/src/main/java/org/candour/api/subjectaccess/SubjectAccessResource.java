@@ -15,23 +15,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.api.edge.ApiCallerResolver;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.json.WireCodes;
 import org.candour.api.problem.ProblemException;
-import org.candour.casework.Casework;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.files.AttachmentService;
-import org.candour.casework.subjectaccess.Bundle;
-import org.candour.casework.subjectaccess.BundlePreview;
-import org.candour.casework.subjectaccess.PersonQuery;
-import org.candour.casework.subjectaccess.RecordId;
-import org.candour.casework.subjectaccess.Redactor;
-import org.candour.casework.subjectaccess.Selection;
-import org.candour.edge.BundleResponse;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.subjectaccess.Bundle;
+import org.candour.application.subjectaccess.BundlePreview;
+import org.candour.application.subjectaccess.PersonQuery;
+import org.candour.application.subjectaccess.RecordId;
+import org.candour.application.subjectaccess.Redactor;
+import org.candour.application.subjectaccess.Selection;
+import org.candour.http.BundleResponse;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /** Subject access requests, for the business unit. All are POSTs, to keep names out of URLs. */
 @Path("partnerships/{partnership}/subject-access")

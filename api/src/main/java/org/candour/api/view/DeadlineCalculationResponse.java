@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import org.candour.api.json.RewordedText;
-import org.candour.time.DeadlineCalculation;
-import org.candour.time.EventTime;
-import org.candour.time.OfficeDaysCount;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OfficeDaysCount;
 
 /**
  * How a deadline was calculated, as text and as structured data.

@@ -5,8 +5,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.problem.RuleResponse;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.time.LondonTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepDeadline;
 
 /**
  * An obligation and its deadline.

@@ -3,7 +3,7 @@ package org.candour.api.view;
 import java.util.List;
 import java.util.Map;
 import org.candour.api.json.JsonRequest;
-import org.candour.casework.command.Command;
+import org.candour.application.command.Command;
 
 /**
  * Parses a request to erase personal data from any journal. Erasure is irreversible, so the request

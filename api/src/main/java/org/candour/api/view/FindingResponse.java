@@ -1,8 +1,8 @@
 package org.candour.api.view;
 
 import java.util.List;
-import org.candour.criteria.Answer;
-import org.candour.criteria.Finding;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Finding;
 
 /** The result of a criteria test, with its sub-conditions. */
 public record FindingResponse(String says, Answer answer, List<FindingResponse> parts) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.api.json.JsonAnswerParser;
-import org.candour.form.Field;
-import org.candour.framework.Framework;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
 
 /** Creates answer parsers for the different sets of fields in a framework. */
 public final class FrameworkAnswerParsers {

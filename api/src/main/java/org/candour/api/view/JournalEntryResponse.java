@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.candour.journal.EntryBasis;
-import org.candour.journal.EntryFlag;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.SampleDrawn;
-import org.candour.time.EventTime;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.SampleDrawn;
+import org.candour.domain.time.EventTime;
 
 /**
  * A journal entry with its verdict.

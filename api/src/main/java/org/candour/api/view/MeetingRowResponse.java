@@ -1,7 +1,7 @@
 package org.candour.api.view;
 
-import org.candour.casework.request.ListRows;
-import org.candour.time.EventTime;
+import org.candour.application.request.ListRows;
+import org.candour.domain.time.EventTime;
 
 /** A meeting in a list. */
 public record MeetingRowResponse(

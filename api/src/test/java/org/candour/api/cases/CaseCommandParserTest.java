@@ -13,11 +13,11 @@ import java.time.LocalDate;
 import java.util.List;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.JsonRequest;
-import org.candour.casework.command.Command;
+import org.candour.application.command.Command;
 import org.candour.config.BundledFrameworks;
-import org.candour.framework.Framework;
-import org.candour.time.AtInstant;
-import org.candour.time.OnDate;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.OnDate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.JsonSerialisation;
-import org.candour.rule.Citation;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
-import org.candour.rule.RuleId;
+import org.candour.domain.rule.Citation;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.RuleId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

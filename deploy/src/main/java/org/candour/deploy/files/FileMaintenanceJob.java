@@ -14,7 +14,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.casework.files.FileMaintenanceService;
+import org.candour.application.files.FileMaintenanceService;
 import org.jspecify.annotations.Nullable;
 
 /**

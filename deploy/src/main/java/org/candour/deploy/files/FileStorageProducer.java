@@ -10,11 +10,11 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.candour.casework.files.ClamAvClient;
-import org.candour.casework.files.FileKeys;
-import org.candour.casework.files.FileStorageConfig;
-import org.candour.casework.store.files.ChunkStore;
-import org.candour.persistence.outside.S3ChunkStore;
+import org.candour.application.files.ClamAvClient;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.store.files.ChunkStore;
+import org.candour.persistence.s3.S3ChunkStore;
 import org.eclipse.microprofile.config.Config;
 
 /**

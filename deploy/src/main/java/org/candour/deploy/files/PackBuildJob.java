@@ -18,7 +18,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.casework.packs.PackPdfGenerator;
+import org.candour.application.packs.PackPdfGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,7 +15,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.casework.store.Store;
+import org.candour.application.store.Store;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.logging.Logger;
-import org.candour.edge.EndpointNameFilter;
-import org.candour.edge.RequestId;
+import org.candour.http.EndpointNameFilter;
+import org.candour.http.RequestId;
 
 /**
  * Assigns each request an ID and records its duration. Failed and slow requests are logged, so that

@@ -6,10 +6,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import org.candour.casework.mail.RenderedMail;
-import org.candour.casework.mail.RenderedMail.Invitation;
-import org.candour.time.EventTime;
-import org.candour.web.shared.Urls;
+import org.candour.application.mail.RenderedMail;
+import org.candour.application.mail.RenderedMail.Invitation;
+import org.candour.domain.time.EventTime;
+import org.candour.web.common.Urls;
 
 /**
  * Formats a meeting invitation as iCalendar (RFC 5545 and 5546). The recipient is the only attendee

@@ -2,11 +2,11 @@ package org.candour.deploy.mail;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.casework.mail.RenderedMail;
-import org.candour.casework.mail.RenderedMail.Line;
-import org.candour.casework.mail.RenderedMail.Part;
-import org.candour.web.html.HtmlEscapingHandler;
-import org.candour.web.shared.Urls;
+import org.candour.application.mail.RenderedMail;
+import org.candour.application.mail.RenderedMail.Line;
+import org.candour.application.mail.RenderedMail.Part;
+import org.candour.web.common.HtmlEscapingHandler;
+import org.candour.web.common.Urls;
 
 /** Renders an email body as plain text and as HTML. Every link requires sign-in. */
 record MailBodyRenderer(SmtpServerConfig server, RenderedMail mail) {

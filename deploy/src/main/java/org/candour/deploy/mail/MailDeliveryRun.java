@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLSocketFactory;
-import org.candour.casework.mail.MailFailure;
-import org.candour.casework.mail.MailOutbox;
-import org.candour.casework.mail.RenderedMail;
-import org.candour.tenancy.PartnershipId;
+import org.candour.application.mail.MailFailure;
+import org.candour.application.mail.MailOutbox;
+import org.candour.application.mail.RenderedMail;
+import org.candour.domain.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 
 /**

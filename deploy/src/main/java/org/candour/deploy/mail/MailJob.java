@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.casework.Casework;
-import org.candour.casework.mail.MailOutbox;
-import org.candour.deploy.start.FixedDelayJobScheduler;
-import org.candour.tenancy.PartnershipId;
+import org.candour.application.Casework;
+import org.candour.application.mail.MailOutbox;
+import org.candour.deploy.jobs.FixedDelayJobScheduler;
+import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
 /**

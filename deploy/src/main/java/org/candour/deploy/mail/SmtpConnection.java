@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocketFactory;
-import org.candour.casework.mail.MailFailure;
-import org.candour.casework.mail.RenderedMail;
+import org.candour.application.mail.MailFailure;
+import org.candour.application.mail.RenderedMail;
 
 /** A connection to the SMTP server, reused for all queued emails. */
 final class SmtpConnection implements AutoCloseable {

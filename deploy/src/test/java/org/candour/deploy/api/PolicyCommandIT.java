@@ -18,7 +18,7 @@ import org.candour.config.BundledFrameworks;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
 import org.candour.deploy.launch.SharedService;
-import org.candour.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;

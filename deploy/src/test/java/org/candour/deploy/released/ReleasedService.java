@@ -16,9 +16,9 @@ import java.security.KeyPairGenerator;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
-import org.candour.api.identity.TokenIssuer;
+import org.candour.api.auth.TokenIssuer;
 import org.candour.deploy.launch.RunningService;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * Today's service on the data of an earlier release, with an API client of that release. It is not

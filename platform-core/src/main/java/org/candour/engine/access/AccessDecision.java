@@ -3,7 +3,7 @@ package org.candour.engine.access;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.progress.LazyList;
+import org.candour.engine.assessment.LazyList;
 
 /**
  * Whether a person has access to a case, and why. A denial has no reasons and explains nothing.

@@ -5,15 +5,15 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.body.Register;
-import org.candour.body.Seat;
-import org.candour.body.SeatResolver;
-import org.candour.body.appointment.Appointments;
-import org.candour.engine.ruling.Authority;
-import org.candour.framework.Constitution;
-import org.candour.framework.Framework;
-import org.candour.framework.FrameworkHistory;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.body.Register;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Authority;
 
 /**
  * A person's roles in a partnership at an instant, as far as they determine case access.

@@ -10,23 +10,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.candour.body.Body;
-import org.candour.body.Seat;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Seat;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.AccessDecision.AccessReason;
 import org.candour.engine.access.Parties.Party;
-import org.candour.engine.involved.AccessRecord;
-import org.candour.engine.involved.CaseParticipants;
-import org.candour.engine.involved.CaseParticipants.Involvement;
-import org.candour.engine.involved.CaseParticipants.InvolvementKind;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.LazyList;
-import org.candour.engine.ruling.Authority;
-import org.candour.framework.Constitution;
-import org.candour.framework.Framework;
-import org.candour.pathway.Owner;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.LazyList;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.CaseParticipants;
+import org.candour.engine.participants.CaseParticipants.Involvement;
+import org.candour.engine.participants.CaseParticipants.InvolvementKind;
+import org.candour.engine.validation.Authority;
 
 /**
  * Decides who has access to a case.

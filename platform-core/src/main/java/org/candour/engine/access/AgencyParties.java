@@ -3,21 +3,21 @@ package org.candour.engine.access;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.Parties.Party;
-import org.candour.engine.involved.AccessRecord;
-import org.candour.engine.involved.AccessRecord.Representatives;
-import org.candour.engine.involved.CaseParticipants.Involvement;
-import org.candour.engine.involved.CaseParticipants.InvolvementKind;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.ruling.Authority;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.framework.FrameworkHistory;
-import org.candour.journal.JournalEvent.ReviewOpened;
-import org.candour.pathway.Owner;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
-import org.candour.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.AccessRecord.Representatives;
+import org.candour.engine.participants.CaseParticipants.Involvement;
+import org.candour.engine.participants.CaseParticipants.InvolvementKind;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Determines who at an involved agency has access to a case: its contact for the case and the

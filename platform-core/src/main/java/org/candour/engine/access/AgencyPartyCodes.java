@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.Body;
-import org.candour.body.SeatResolver;
-import org.candour.body.appointment.Appointments;
-import org.candour.engine.involved.AgencyStandIns;
-import org.candour.engine.ruling.Authority;
-import org.candour.framework.Framework;
-import org.candour.framework.FrameworkHistory;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.participants.AgencyStandIns;
+import org.candour.engine.validation.Authority;
 
 /** Determines the party codes that a person has through one of their agencies. */
 record AgencyPartyCodes(

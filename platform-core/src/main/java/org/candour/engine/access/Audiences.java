@@ -3,7 +3,7 @@ package org.candour.engine.access;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.candour.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent;
 
 /**
  * The audience of every kind of journal entry. There is no default: a kind that is missing here

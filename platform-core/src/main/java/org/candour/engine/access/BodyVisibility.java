@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.candour.engine.progress.ReviewJournalIndex;
-import org.candour.journal.JournalEntry;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ReviewJournalIndex;
 
 /**
  * Applies each entry's {@link Audience} to one reader of a body's journal.

@@ -5,20 +5,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.engine.involved.AccessManagementRights;
-import org.candour.engine.involved.CaseParticipants;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.Authority;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.ReviewStepKey;
-import org.candour.pathway.Owner;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
-import org.candour.pathway.TimeLimit;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.AccessManagementRights;
+import org.candour.engine.participants.CaseParticipants;
+import org.candour.engine.validation.Authority;
 
 /** One person's roles in a case at present, which determine how much of it they may read. */
 final class CaseReader {

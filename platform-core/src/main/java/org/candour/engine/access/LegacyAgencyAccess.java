@@ -3,11 +3,11 @@ package org.candour.engine.access;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.framework.FrameworkHistory;
 import org.candour.engine.access.Parties.Party;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.cases.CaseAssessor;
-import org.candour.engine.involved.CaseParticipants;
-import org.candour.engine.progress.CaseFile;
-import org.candour.framework.FrameworkHistory;
+import org.candour.engine.participants.CaseParticipants;
 
 /**
  * Preserves access granted under the legacy rule that gave everyone at an involved agency access to

@@ -6,14 +6,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.form.Chronology;
-import org.candour.form.Field;
-import org.candour.form.GroupSubfield;
-import org.candour.pathway.Paper;
-import org.candour.time.EventTime;
-import org.candour.time.OnDate;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.validation.KnownEntry;
 import org.jspecify.annotations.Nullable;
 
 /**

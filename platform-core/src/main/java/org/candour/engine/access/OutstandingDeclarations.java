@@ -3,15 +3,15 @@ package org.candour.engine.access;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import org.candour.engine.involved.AccessRecord;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.framework.Framework;
-import org.candour.journal.JournalEvent.ConflictEnded;
-import org.candour.pathway.CaseAccessRules;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent.ConflictEnded;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Finds the declarations that a person must still make, under the framework in force, before seeing

@@ -7,20 +7,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.Authority;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.framework.Framework;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Paper;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
-import org.candour.rule.Sentence;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.KnownEntry;
 
 /** Decides who may see the papers of one review. */
 public record PaperAccessPolicy(

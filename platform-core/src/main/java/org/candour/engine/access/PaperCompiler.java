@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.form.PathwayQuestion;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.pathway.Paper;
-import org.candour.pathway.Step;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Compiles a paper's content from the effective entries of a journal, either the whole journal or

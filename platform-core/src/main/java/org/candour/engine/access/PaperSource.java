@@ -2,18 +2,18 @@ package org.candour.engine.access;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.form.Option;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.DecisionMade;
-import org.candour.journal.JournalEvent.DisagreementSettled;
-import org.candour.journal.JournalEvent.EndorsementGiven;
-import org.candour.journal.JournalEvent.ReviewOpened;
-import org.candour.journal.JournalEvent.StepDone;
-import org.candour.pathway.DecisionOption;
-import org.candour.pathway.EndorsementOutcome;
-import org.candour.pathway.Paper;
-import org.candour.pathway.Step;
-import org.candour.time.EventTime;
+import org.candour.domain.form.Option;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.DecisionMade;
+import org.candour.domain.journal.JournalEvent.DisagreementSettled;
+import org.candour.domain.journal.JournalEvent.EndorsementGiven;
+import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
 
 /**
  * An entry that a paper is compiled from.

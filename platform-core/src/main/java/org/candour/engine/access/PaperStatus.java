@@ -2,10 +2,10 @@ package org.candour.engine.access;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
-import org.candour.pathway.Paper;
-import org.candour.rule.Reason;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 
 /**
  * The status of a review's paper for one person.

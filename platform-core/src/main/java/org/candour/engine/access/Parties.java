@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * Whom a case concerns, by codes that also say which parties a person is of ({@link

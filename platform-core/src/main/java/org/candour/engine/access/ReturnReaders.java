@@ -2,12 +2,12 @@ package org.candour.engine.access;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.framework.Framework;
-import org.candour.pathway.EscalationPath;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Paper;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 
 /** Names the people who will be able to read an agency's return, for the form that asks for it. */
 public final class ReturnReaders {

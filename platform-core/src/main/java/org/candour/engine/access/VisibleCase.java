@@ -2,11 +2,11 @@ package org.candour.engine.access;
 
 import java.util.List;
 import java.util.Set;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.HiddenStep;
-import org.candour.journal.JournalEntry;
-import org.candour.pathway.CaseAccessRules;
-import org.candour.rule.Reason;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.HiddenStep;
 
 /**
  * A case as one person may see it for the time being.

@@ -3,20 +3,20 @@ package org.candour.engine.cases;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.EscalationPosition;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.Agreed;
-import org.candour.journal.JournalEvent.DisagreementSettled;
-import org.candour.journal.JournalEvent.EndorsementGiven;
-import org.candour.journal.JournalEvent.Extended;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.pathway.TimeLimit;
-import org.candour.rule.Reason;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Agreed;
+import org.candour.domain.journal.JournalEvent.DisagreementSettled;
+import org.candour.domain.journal.JournalEvent.EndorsementGiven;
+import org.candour.domain.journal.JournalEvent.Extended;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.ValidationResult;
 
 /** Validates one member's agreement to an act of their body. */
 record AgreementValidator(

@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.engine.progress.Assessment.Attention;
-import org.candour.engine.progress.Assessment.WorkListItem;
-import org.candour.engine.progress.CaseJournalIndex;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.engine.assessment.Assessment.Attention;
+import org.candour.engine.assessment.Assessment.WorkListItem;
+import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Selects the findings to bring to the attention of users who may not be viewing the case: a

@@ -2,24 +2,24 @@ package org.candour.engine.cases;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.DisagreementBlocks;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.Authority;
-import org.candour.engine.ruling.Proposal;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.framework.Framework;
-import org.candour.journal.EntryBasis;
-import org.candour.journal.ReviewStepKey;
-import org.candour.journal.Sitting;
-import org.candour.pathway.Owner;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
-import org.candour.tenancy.PersonId;
-import org.candour.time.EventTime;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.DisagreementBlocks;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * The context in which an event is validated: the state of the case before it, the framework and

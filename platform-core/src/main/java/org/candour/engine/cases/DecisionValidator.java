@@ -2,26 +2,26 @@ package org.candour.engine.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.DecisionOptions;
-import org.candour.engine.progress.EscalationPosition;
-import org.candour.engine.progress.ReviewJournalIndex;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.engine.sitting.BodyDecisionValidator;
-import org.candour.engine.sitting.ChairRules;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.DecisionMade;
-import org.candour.journal.ReviewStepKey;
-import org.candour.journal.Sitting;
-import org.candour.pathway.DecisionOption;
-import org.candour.pathway.EscalationPath;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.DecisionMade;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.DecisionOptions;
+import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.decisions.BodyDecisionValidator;
+import org.candour.engine.decisions.ChairRules;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates a decision: who takes it, whether they are quorate and in agreement, and the answers

@@ -1,20 +1,20 @@
 package org.candour.engine.cases;
 
 import java.util.Optional;
-import org.candour.criteria.Facts;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.EscalationPosition;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent.DisagreementEscalated;
-import org.candour.journal.JournalEvent.DisagreementRaised;
-import org.candour.journal.JournalEvent.DisagreementSettled;
-import org.candour.pathway.EscalationPath;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Reason;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.journal.JournalEvent.DisagreementEscalated;
+import org.candour.domain.journal.JournalEvent.DisagreementRaised;
+import org.candour.domain.journal.JournalEvent.DisagreementSettled;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates disagreements. A disagreement follows the framework's escalation path, and only the

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.engine.progress.Assessment.Attention;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEvent.RecordAnswered;
-import org.candour.journal.JournalEvent.RecordAnswered.Answer;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.journal.JournalEvent.RecordAnswered;
+import org.candour.domain.journal.JournalEvent.RecordAnswered.Answer;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment.Attention;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Finds meeting records that are in doubt: awaiting confirmation, or disputed by a recorded

@@ -2,16 +2,16 @@ package org.candour.engine.cases;
 
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent.Agreed;
-import org.candour.journal.JournalEvent.EndorsementGiven;
-import org.candour.pathway.EndorsementOutcome;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
+import org.candour.domain.journal.JournalEvent.Agreed;
+import org.candour.domain.journal.JournalEvent.EndorsementGiven;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates an endorsement: there must be a decision to endorse, and the caller must be its

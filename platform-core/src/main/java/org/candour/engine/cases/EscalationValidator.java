@@ -1,17 +1,17 @@
 package org.candour.engine.cases;
 
 import java.util.Optional;
-import org.candour.criteria.Facts;
-import org.candour.engine.progress.EscalationPosition;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.engine.sitting.BodyDecisionValidator;
-import org.candour.journal.JournalEvent.DisagreementEscalated;
-import org.candour.pathway.EscalationPath;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.journal.JournalEvent.DisagreementEscalated;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.decisions.BodyDecisionValidator;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates the escalation of a disagreement. It can go only to the next level, and is escalated by

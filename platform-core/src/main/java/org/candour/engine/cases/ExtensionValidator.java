@@ -4,22 +4,22 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent.Agreed;
-import org.candour.journal.JournalEvent.Extended;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.pathway.TimeLimit;
-import org.candour.pathway.TimeLimitShape;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Reason;
-import org.candour.time.DeadlineCalculation;
-import org.candour.time.LondonTime;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.Agreed;
+import org.candour.domain.journal.JournalEvent.Extended;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates a deadline extension: the limit must be extendable, the caller authorised, the new date

@@ -5,21 +5,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.criteria.Criterion;
-import org.candour.criteria.Criterion.AgeAt;
-import org.candour.criteria.Facts;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.ruling.FactsAnswered;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.form.DateOrderConstraint;
-import org.candour.framework.Framework;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.Corrected;
-import org.candour.journal.JournalEvent.FactsRecorded;
-import org.candour.pathway.WeightedCriterion;
-import org.candour.rule.Reason;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Criterion.AgeAt;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.DateOrderConstraint;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.JournalEvent.FactsRecorded;
+import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.FactsAnswered;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates that the dates in a case's facts are consistent with each other, for example that death

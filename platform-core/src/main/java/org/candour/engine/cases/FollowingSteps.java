@@ -3,10 +3,10 @@ package org.candour.engine.cases;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.pathway.DeadlineAnchor;
-import org.candour.pathway.Step;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 
 /** The steps that must follow a given step of a review. */
 public record FollowingSteps(ReviewStatus review, String step) {

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.engine.involved.AccessManagementRights;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.AccessAsked;
-import org.candour.journal.JournalEvent.AccessEnded;
-import org.candour.journal.JournalEvent.AccessGiven;
-import org.candour.journal.JournalEvent.AccessRefused;
-import org.candour.journal.JournalEvent.AnswerAgreed;
-import org.candour.pathway.Owner;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.AccessAsked;
+import org.candour.domain.journal.JournalEvent.AccessEnded;
+import org.candour.domain.journal.JournalEvent.AccessGiven;
+import org.candour.domain.journal.JournalEvent.AccessRefused;
+import org.candour.domain.journal.JournalEvent.AnswerAgreed;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.participants.AccessManagementRights;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates a body's joint decision on an access request, which needs as many members to agree as

@@ -2,19 +2,19 @@ package org.candour.engine.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.engine.sitting.BodyDecisionValidator;
-import org.candour.engine.sitting.CorrectedSitting;
-import org.candour.journal.JournalEvent.RecordAnswered;
-import org.candour.journal.JournalEvent.RecordAnswered.Answer;
-import org.candour.journal.ReviewStepKey;
-import org.candour.journal.Sitting;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.journal.JournalEvent.RecordAnswered;
+import org.candour.domain.journal.JournalEvent.RecordAnswered.Answer;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.decisions.BodyDecisionValidator;
+import org.candour.engine.decisions.CorrectedSitting;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates a response to the record of a meeting, which must come from a recorded attendee. An

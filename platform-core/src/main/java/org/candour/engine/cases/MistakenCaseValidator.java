@@ -2,22 +2,22 @@ package org.candour.engine.cases;
 
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.AttendanceCorrected;
-import org.candour.journal.JournalEvent.CaseSetAside;
-import org.candour.journal.JournalEvent.ChallengeAnswered;
-import org.candour.journal.JournalEvent.Corrected;
-import org.candour.journal.JournalEvent.OfRecord;
-import org.candour.journal.JournalEvent.ScrutinyNoted;
-import org.candour.journal.JournalEvent.ValuesErased;
-import org.candour.pathway.Step;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
-import org.candour.time.EventTime;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.AttendanceCorrected;
+import org.candour.domain.journal.JournalEvent.CaseSetAside;
+import org.candour.domain.journal.JournalEvent.ChallengeAnswered;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.JournalEvent.OfRecord;
+import org.candour.domain.journal.JournalEvent.ScrutinyNoted;
+import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates closing a case that was opened by mistake, and restricts what can be done in it

@@ -1,14 +1,14 @@
 package org.candour.engine.cases;
 
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.Proposal;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.EntryBasis;
-import org.candour.journal.JournalEvent.NoticeSent;
-import org.candour.journal.JournalEvent.StepDone;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEvent.NoticeSent;
+import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates sending a notice by email. Anything that would prevent the step from being recorded

@@ -3,18 +3,18 @@ package org.candour.engine.cases;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.engine.progress.AskedAgencies;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.CaseJournalIndex;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.form.Option;
-import org.candour.journal.JournalEvent.ReviewOpened;
-import org.candour.journal.JournalEvent.StepDone;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.form.Option;
+import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.AskedAgencies;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.ValidationResult;
 
 /** Validates recording a duty as done. Lateness is flagged, never refused. */
 final class ObligationValidator {

@@ -1,16 +1,16 @@
 package org.candour.engine.cases;
 
 import java.util.Set;
-import org.candour.engine.involved.AccessManagementRights;
-import org.candour.engine.involved.AccessRecord;
-import org.candour.engine.involved.AccessRecord.Representatives;
-import org.candour.engine.involved.CaseParticipants;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent.TakesPart;
-import org.candour.journal.JournalEvent.TakesPartNoLonger;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.journal.JournalEvent.TakesPart;
+import org.candour.domain.journal.JournalEvent.TakesPartNoLonger;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.participants.AccessManagementRights;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.AccessRecord.Representatives;
+import org.candour.engine.participants.CaseParticipants;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates changes to who represents an agency in a case. The business unit sets the agency's

@@ -4,18 +4,18 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.criteria.Answer;
-import org.candour.criteria.Finding;
-import org.candour.engine.progress.DisagreementBlocks;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.form.PathwayQuestion;
-import org.candour.journal.JournalEvent.ReviewOpened;
-import org.candour.pathway.Owner;
-import org.candour.pathway.ReviewType;
-import org.candour.rule.Reason;
-import org.candour.rule.SpellingSuggester;
-import org.candour.time.LondonTime;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.SpellingSuggester;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.DisagreementBlocks;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates that a referral is complete and comes from a permitted referrer. It never decides
@@ -140,8 +140,8 @@ public final class ReferralValidator {
     static void validate(
         java.util.List<PathwayQuestion> asks,
         String option,
-        Map<String, org.candour.criteria.Value> answers,
-        org.candour.criteria.Facts facts,
+        Map<String, org.candour.domain.criteria.Value> answers,
+        org.candour.domain.criteria.Facts facts,
         ValidationResult judgement) {
       asks.stream()
           .filter(a -> a.applies(option, facts))

@@ -3,17 +3,17 @@ package org.candour.engine.cases;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.body.Attendee;
-import org.candour.body.MeetingMode;
-import org.candour.criteria.Answer;
-import org.candour.criteria.Facts;
-import org.candour.criteria.Finding;
-import org.candour.journal.Sitting;
-import org.candour.pathway.ReasonRequirement;
-import org.candour.pathway.Step;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.ReasonRequirement;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
 
 /** Determines when a step requires a stated reason, given the facts of the case. */
 record RequiredReasons(Step step, Facts facts) {

@@ -1,18 +1,18 @@
 package org.candour.engine.cases;
 
 import java.util.Optional;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.EscalationPosition;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent.DayPlanned;
-import org.candour.journal.JournalEvent.SittingCalledOff;
-import org.candour.journal.JournalEvent.SittingPlanned;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
-import org.candour.time.EventTime;
+import org.candour.domain.journal.JournalEvent.DayPlanned;
+import org.candour.domain.journal.JournalEvent.SittingCalledOff;
+import org.candour.domain.journal.JournalEvent.SittingPlanned;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates putting a decision on a meeting's agenda, and planning the date of a step. Planning

@@ -4,16 +4,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent.ChallengeAnswered;
-import org.candour.journal.JournalEvent.ScrutinyNoted;
-import org.candour.journal.JournalEvent.ScrutinyNoted.Note;
-import org.candour.journal.JournalEvent.ValuesErased;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.ChallengeAnswered;
+import org.candour.domain.journal.JournalEvent.ScrutinyNoted;
+import org.candour.domain.journal.JournalEvent.ScrutinyNoted.Note;
+import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates a scrutineer's notes on a case and the answers to challenges. Apart from steps that the

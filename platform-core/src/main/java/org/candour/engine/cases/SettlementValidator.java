@@ -3,19 +3,19 @@ package org.candour.engine.cases;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.criteria.Facts;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.EscalationPosition;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent.Agreed;
-import org.candour.journal.JournalEvent.DisagreementSettled;
-import org.candour.journal.Sitting;
-import org.candour.pathway.EscalationPath;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.rule.Reason;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.journal.JournalEvent.Agreed;
+import org.candour.domain.journal.JournalEvent.DisagreementSettled;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates the settlement of a disagreement by the escalation level it has reached. If that is a

@@ -5,20 +5,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.criteria.Criterion;
-import org.candour.criteria.Facts;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.Assessment.Attention;
-import org.candour.engine.progress.CaseFile;
-import org.candour.engine.progress.CaseJournalIndex;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEvent.Corrected;
-import org.candour.pathway.DecisionOption;
-import org.candour.pathway.Step;
-import org.candour.pathway.WeightedCriterion;
-import org.candour.rule.Reason;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment.Attention;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Detects an endorsement whose decision has since changed, because its reasons or a fact it depends

@@ -2,19 +2,19 @@ package org.candour.engine.cases;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.form.Field;
-import org.candour.framework.Framework;
-import org.candour.pathway.DeadlineAnchor;
-import org.candour.pathway.Step;
-import org.candour.pathway.TimeLimit;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
-import org.candour.time.EventTime;
-import org.candour.time.LondonTime;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Checks whether a step is early or late. Too early may be refused. Too late is only flagged,

@@ -6,16 +6,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.body.Body;
-import org.candour.body.Seat;
-import org.candour.body.SeatResolver;
-import org.candour.body.SeatingResult;
-import org.candour.criteria.Facts;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.SeatingResult;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent.Arrived;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.cases.CaseEventValidator;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.framework.Framework;
-import org.candour.journal.JournalEvent.Arrived;
-import org.candour.rule.Reason;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates the capacity in which a person is recorded as arriving. A member needs a seat on the

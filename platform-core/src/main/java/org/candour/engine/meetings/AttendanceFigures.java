@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.body.Attendee;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.JournalEvent.MeetingCalled;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.Invitees.Invitee;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEvent.MeetingCalled;
-import org.candour.tenancy.PersonId;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Calculates the attendance of a body's members. Cancelled meetings and meetings with no recorded

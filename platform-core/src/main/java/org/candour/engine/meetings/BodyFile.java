@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.candour.body.appointment.Appointments;
-import org.candour.criteria.Facts;
-import org.candour.framework.FrameworkHistory;
-import org.candour.journal.JournalEntry;
-import org.candour.tenancy.PersonId;
-import org.candour.time.WorkingCalendar;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.WorkingCalendar;
 
 /**
  * The engine's input for one body and its meetings, as immutable values.

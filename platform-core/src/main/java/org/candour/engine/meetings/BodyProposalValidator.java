@@ -3,20 +3,20 @@ package org.candour.engine.meetings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.ruling.Authority;
-import org.candour.engine.ruling.EntryFactory;
-import org.candour.engine.ruling.EventTimeRule;
-import org.candour.engine.ruling.OverrideContext;
-import org.candour.engine.ruling.Proposal;
-import org.candour.engine.ruling.Ruling;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.framework.Framework;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.OfRecord;
-import org.candour.journal.JournalEvent.ValuesErased;
-import org.candour.journal.JournalSubject;
-import org.candour.rule.Reason;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.OfRecord;
+import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.EntryFactory;
+import org.candour.engine.validation.EventTimeRule;
+import org.candour.engine.validation.OverrideContext;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
+import org.candour.engine.validation.ValidationResult;
 
 /** Validates a proposal for a body's journal: meetings, agendas and attendance. */
 public record BodyProposalValidator(BodyFile bodyFile, Proposal proposal) {

@@ -9,21 +9,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.body.MeetingProgramme.Held;
-import org.candour.body.frequency.Occurrences;
-import org.candour.body.frequency.Occurrences.Live;
-import org.candour.body.frequency.Occurrences.Occurrence;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.framework.Framework;
-import org.candour.framework.Occasion;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.Arrived;
-import org.candour.journal.JournalEvent.DutyDone;
-import org.candour.journal.JournalEvent.MeetingCalled;
-import org.candour.time.EventTime;
+import org.candour.domain.body.MeetingProgramme.Held;
+import org.candour.domain.body.frequency.Occurrences;
+import org.candour.domain.body.frequency.Occurrences.Live;
+import org.candour.domain.body.frequency.Occurrences.Occurrence;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.Occasion;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.Arrived;
+import org.candour.domain.journal.JournalEvent.DutyDone;
+import org.candour.domain.journal.JournalEvent.MeetingCalled;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * A partnership's activity outside individual reviews. Anything dated after the day in question is

@@ -11,21 +11,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.body.Body;
-import org.candour.body.Seat;
-import org.candour.body.SeatResolver;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Appointments;
-import org.candour.body.appointment.Deputises;
-import org.candour.body.appointment.Holding;
-import org.candour.criteria.Answer;
-import org.candour.criteria.Facts;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.framework.Framework;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.MeetingAnswered;
-import org.candour.journal.JournalEvent.MeetingMoved;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.MeetingAnswered;
+import org.candour.domain.journal.JournalEvent.MeetingMoved;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * The people expected at a meeting, with their replies: the body's members and anyone invited to an

@@ -1,15 +1,15 @@
 package org.candour.engine.meetings;
 
 import java.util.Optional;
-import org.candour.criteria.Value;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.MeetingAnswered;
+import org.candour.domain.journal.JournalEvent.MeetingLinked;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.Invitees.Invitee;
-import org.candour.engine.ruling.Authority;
-import org.candour.engine.ruling.Proposal;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEvent.MeetingAnswered;
-import org.candour.journal.JournalEvent.MeetingLinked;
-import org.candour.rule.Reason;
-import org.candour.time.LondonTime;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.ValidationResult;
 
 /** Validates a meeting's joining link and the replies to its invitations. */
 record MeetingInvitationValidator(

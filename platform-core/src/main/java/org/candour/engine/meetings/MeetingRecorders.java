@@ -1,15 +1,15 @@
 package org.candour.engine.meetings;
 
 import java.util.List;
-import org.candour.body.Body;
-import org.candour.body.Seat;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Deputises;
-import org.candour.body.appointment.Holding;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.body.appointment.HoldsSeat;
-import org.candour.engine.ruling.Authority;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Authority;
 
 /**
  * Determines who may record a body's meetings: the business unit and anyone eligible for a seat on

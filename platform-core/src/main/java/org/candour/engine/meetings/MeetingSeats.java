@@ -4,14 +4,14 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.AttendanceClass;
-import org.candour.body.Attendee;
-import org.candour.body.Body;
-import org.candour.body.Register;
-import org.candour.body.SeatResolver;
-import org.candour.body.appointment.Appointments;
-import org.candour.criteria.Facts;
-import org.candour.journal.JournalEvent.Arrived;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Register;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.journal.JournalEvent.Arrived;
 
 /**
  * Assigns attendees to the seats they may take for a case. Attendees are shown by post or seat,

@@ -3,13 +3,13 @@ package org.candour.engine.meetings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.Attendee;
-import org.candour.body.MeetingMode;
-import org.candour.journal.Sitting;
-import org.candour.quorum.QuorumVerdict;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
-import org.candour.time.EventTime;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.quorum.QuorumVerdict;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
 
 /**
  * The status of a body's meeting: who is present, and whether each item is quorate.

@@ -4,16 +4,16 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.engine.ruling.Proposal;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.journal.JournalEvent.MeetingCalledOff;
-import org.candour.journal.JournalEvent.MeetingMoved;
-import org.candour.rule.Reason;
-import org.candour.time.EventTime;
-import org.candour.time.LondonTime;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.JournalEvent.MeetingCalledOff;
+import org.candour.domain.journal.JournalEvent.MeetingMoved;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates the timing of a meeting: scheduling, moving and cancelling it, and when it can conclude

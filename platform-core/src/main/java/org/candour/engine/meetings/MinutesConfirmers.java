@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.body.Attendee;
-import org.candour.body.appointment.Appointments;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEvent.ChairTaken;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.journal.JournalEvent.ChairTaken;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.KnownEntry;
 
 /** Determines who confirms the minutes of a meeting. */
 public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {

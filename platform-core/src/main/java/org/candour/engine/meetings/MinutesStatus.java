@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.MinutesAnswered;
-import org.candour.journal.JournalEvent.MinutesSent;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.MinutesAnswered;
+import org.candour.domain.journal.JournalEvent.MinutesSent;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * The status of a meeting's minutes, from its body's journal.

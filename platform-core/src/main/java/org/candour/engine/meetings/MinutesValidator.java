@@ -2,17 +2,17 @@ package org.candour.engine.meetings;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.criteria.Value;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.JournalEvent.MinutesAnswered;
+import org.candour.domain.journal.JournalEvent.MinutesSent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MinutesStatus.Submission;
-import org.candour.engine.ruling.Authority;
-import org.candour.engine.ruling.Proposal;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.journal.JournalEvent.MinutesAnswered;
-import org.candour.journal.JournalEvent.MinutesSent;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.ValidationResult;
 
 /** Validates sending minutes, confirming them and sending them back. */
 record MinutesValidator(

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.Arrived;
-import org.candour.journal.JournalEvent.ChairTaken;
-import org.candour.journal.JournalEvent.Departed;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Arrived;
+import org.candour.domain.journal.JournalEvent.ChairTaken;
+import org.candour.domain.journal.JournalEvent.Departed;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Who is present at a meeting at an instant, and who has left.

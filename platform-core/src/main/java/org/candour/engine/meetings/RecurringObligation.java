@@ -1,7 +1,7 @@
 package org.candour.engine.meetings;
 
-import org.candour.body.frequency.ExpectedOccurrence;
-import org.candour.rule.Rule;
+import org.candour.domain.body.frequency.ExpectedOccurrence;
+import org.candour.domain.rule.Rule;
 
 /**
  * A recurring meeting or duty outside any review, with its status on a day.

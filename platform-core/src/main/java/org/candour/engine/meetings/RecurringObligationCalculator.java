@@ -3,15 +3,15 @@ package org.candour.engine.meetings;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.MeetingProgramme;
-import org.candour.body.frequency.ExpectedOccurrence;
-import org.candour.body.frequency.FixedInterval;
-import org.candour.body.frequency.Frequency;
-import org.candour.body.frequency.Occurrences;
-import org.candour.framework.Constitution;
-import org.candour.framework.Framework;
-import org.candour.pathway.RecurringDuty;
-import org.candour.time.WorkingCalendar;
+import org.candour.domain.body.MeetingProgramme;
+import org.candour.domain.body.frequency.ExpectedOccurrence;
+import org.candour.domain.body.frequency.FixedInterval;
+import org.candour.domain.body.frequency.Frequency;
+import org.candour.domain.body.frequency.Occurrences;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.time.WorkingCalendar;
 
 /** Calculates the status of recurring meetings and duties on a day. */
 public record RecurringObligationCalculator(

@@ -5,14 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEvent.AccountConfirmationRequested;
-import org.candour.journal.JournalEvent.AccountConfirmed;
-import org.candour.journal.JournalEvent.AccountDeclined;
-import org.candour.journal.JournalEvent.InvitationAccepted;
-import org.candour.journal.JournalEvent.InvitationWithdrawn;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.AccountConfirmationRequested;
+import org.candour.domain.journal.JournalEvent.AccountConfirmed;
+import org.candour.domain.journal.JournalEvent.AccountDeclined;
+import org.candour.domain.journal.JournalEvent.InvitationAccepted;
+import org.candour.domain.journal.JournalEvent.InvitationWithdrawn;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * An account's request to accept an invitation that was sent to another address.

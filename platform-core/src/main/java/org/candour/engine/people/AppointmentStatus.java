@@ -2,9 +2,9 @@ package org.candour.engine.people;
 
 import java.util.Map;
 import java.util.Optional;
-import org.candour.body.appointment.Appointment;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded;
 
 /**
  * An appointment's current status, from the journal.

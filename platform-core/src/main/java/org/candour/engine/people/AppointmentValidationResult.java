@@ -1,8 +1,8 @@
 package org.candour.engine.people;
 
 import java.util.List;
-import org.candour.journal.EntryFlag;
-import org.candour.rule.Reason;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.rule.Reason;
 
 /**
  * The result of validating an appointment. It contains no names.

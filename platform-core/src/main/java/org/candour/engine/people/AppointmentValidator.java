@@ -4,18 +4,18 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.body.Body;
-import org.candour.body.Post;
-import org.candour.body.Seat;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Deputises;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.body.appointment.HoldsSeat;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.framework.Framework;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
-import org.candour.rule.Sentence;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Post;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.validation.ValidationResult;
 
 /** Validates an appointment to a post, to a seat or as a seat's deputy. */
 public record AppointmentValidator(Nomination it, ValidationResult judgement) {

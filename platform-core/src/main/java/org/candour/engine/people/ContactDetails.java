@@ -4,10 +4,10 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.candour.body.appointment.CoverPeriod;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEvent.HowToReach;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * A person's contact details.

@@ -2,10 +2,10 @@ package org.candour.engine.people;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.candour.framework.Framework;
-import org.candour.framework.FrameworkHistory;
-import org.candour.rule.Reason;
-import org.candour.time.LondonTime;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
 
 /** Checks that no two policy versions take effect on the same day. */
 public final class EffectiveDateCheck {

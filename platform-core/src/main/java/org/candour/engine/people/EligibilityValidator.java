@@ -2,18 +2,18 @@ package org.candour.engine.people;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.body.Eligibility;
-import org.candour.body.Exclusion;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Deputises;
-import org.candour.criteria.Answer;
-import org.candour.criteria.Finding;
-import org.candour.criteria.Value;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.form.Field;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
-import org.candour.rule.Sentence;
+import org.candour.domain.body.Eligibility;
+import org.candour.domain.body.Exclusion;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.validation.ValidationResult;
 
 /** Validates a person's eligibility for an appointment, from their declarations and other roles. */
 record EligibilityValidator(Nomination it, ValidationResult judgement) {

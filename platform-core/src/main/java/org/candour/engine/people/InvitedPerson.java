@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.body.appointment.Appointment;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 
 /**
  * An invited person. Until they accept, they have a provisional id, hold no role and are not named

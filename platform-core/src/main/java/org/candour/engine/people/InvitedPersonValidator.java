@@ -1,23 +1,23 @@
 package org.candour.engine.people;
 
 import java.util.Optional;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.CoverPeriod;
-import org.candour.criteria.Value;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.AccountConfirmationRequested;
-import org.candour.journal.JournalEvent.AccountConfirmed;
-import org.candour.journal.JournalEvent.AccountDeclined;
-import org.candour.journal.JournalEvent.Appointed;
-import org.candour.journal.JournalEvent.HowToReach;
-import org.candour.journal.JournalEvent.InvitationAccepted;
-import org.candour.journal.JournalEvent.InvitationWithdrawn;
-import org.candour.journal.JournalEvent.PersonInvited;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.AccountConfirmationRequested;
+import org.candour.domain.journal.JournalEvent.AccountConfirmed;
+import org.candour.domain.journal.JournalEvent.AccountDeclined;
+import org.candour.domain.journal.JournalEvent.Appointed;
+import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.journal.JournalEvent.InvitationAccepted;
+import org.candour.domain.journal.JournalEvent.InvitationWithdrawn;
+import org.candour.domain.journal.JournalEvent.PersonInvited;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.ValidationResult;
 
 /** Validates invitations, their acceptance and contact details. */
 record InvitedPersonValidator(PeopleContext context, ValidationResult judgement) {

@@ -1,10 +1,10 @@
 package org.candour.engine.people;
 
 import java.util.Optional;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Appointments;
-import org.candour.criteria.Facts;
-import org.candour.framework.Framework;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
 
 /**
  * A proposed appointment, with all the input needed to validate it.

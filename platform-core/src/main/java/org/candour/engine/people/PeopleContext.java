@@ -4,17 +4,17 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.appointment.Holding;
-import org.candour.engine.closure.ClosureValidator;
-import org.candour.engine.closure.Closures;
-import org.candour.engine.ruling.Authority;
-import org.candour.engine.ruling.Proposal;
-import org.candour.framework.Framework;
-import org.candour.journal.EntryBasis;
-import org.candour.rule.Reason;
-import org.candour.rule.Sentence;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.calendar.ClosureValidator;
+import org.candour.engine.calendar.Closures;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Proposal;
 
 /**
  * The context in which an event about people is validated: the appointments before it, the

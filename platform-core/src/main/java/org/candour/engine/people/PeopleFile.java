@@ -2,10 +2,10 @@ package org.candour.engine.people;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.framework.FrameworkHistory;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalSubject;
-import org.candour.time.WorkingCalendar;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.time.WorkingCalendar;
 
 /**
  * The engine's input for the people of one partnership, as immutable values.

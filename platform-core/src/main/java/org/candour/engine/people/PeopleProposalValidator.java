@@ -4,18 +4,18 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.ruling.EntryFactory;
-import org.candour.engine.ruling.EventTimeRule;
-import org.candour.engine.ruling.OverrideContext;
-import org.candour.engine.ruling.Proposal;
-import org.candour.engine.ruling.Ruling;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.framework.Framework;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.Appointed;
-import org.candour.rule.Reason;
-import org.candour.time.LondonTime;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Appointed;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.EntryFactory;
+import org.candour.engine.validation.EventTimeRule;
+import org.candour.engine.validation.OverrideContext;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates a proposal for a partnership's own journal: its people and appointments.

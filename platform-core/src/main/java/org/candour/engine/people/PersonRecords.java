@@ -9,16 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Appointed;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.journal.JournalEvent.OfRecord;
+import org.candour.domain.journal.JournalEvent.PersonNamed;
+import org.candour.domain.pathway.RetentionRules;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.retention.RetentionStatus;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.Appointed;
-import org.candour.journal.JournalEvent.AppointmentEnded;
-import org.candour.journal.JournalEvent.HowToReach;
-import org.candour.journal.JournalEvent.OfRecord;
-import org.candour.journal.JournalEvent.PersonNamed;
-import org.candour.pathway.RetentionRules;
-import org.candour.tenancy.PersonId;
 
 /**
  * A partnership's journal grouped by person, for the retention of personal data.

@@ -4,21 +4,21 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.criteria.Value;
-import org.candour.engine.ruling.ValidationResult;
-import org.candour.framework.Framework;
-import org.candour.journal.EntryBasis;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.PolicyApproved;
-import org.candour.journal.JournalEvent.PolicyReturned;
-import org.candour.journal.JournalEvent.PolicySent;
-import org.candour.journal.JournalEvent.PolicyWithdrawn;
-import org.candour.journal.JournalEvent.ReadingConfirmed;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
-import org.candour.rule.Sentence;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.PolicyApproved;
+import org.candour.domain.journal.JournalEvent.PolicyReturned;
+import org.candour.domain.journal.JournalEvent.PolicySent;
+import org.candour.domain.journal.JournalEvent.PolicyWithdrawn;
+import org.candour.domain.journal.JournalEvent.ReadingConfirmed;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates policy changes: submission by the business unit, approval by a person who did not edit

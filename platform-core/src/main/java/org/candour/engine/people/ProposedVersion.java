@@ -3,13 +3,13 @@ package org.candour.engine.people;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.PolicyApproved;
-import org.candour.journal.JournalEvent.PolicyReturned;
-import org.candour.journal.JournalEvent.PolicySent;
-import org.candour.journal.JournalEvent.PolicyWithdrawn;
-import org.candour.rule.Sentence;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.PolicyApproved;
+import org.candour.domain.journal.JournalEvent.PolicyReturned;
+import org.candour.domain.journal.JournalEvent.PolicySent;
+import org.candour.domain.journal.JournalEvent.PolicyWithdrawn;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * A policy version submitted for approval, with the outcome.

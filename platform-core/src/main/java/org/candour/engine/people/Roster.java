@@ -11,20 +11,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Appointments;
-import org.candour.criteria.Value;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.Appointed;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.journal.JournalEvent.InvitationAccepted;
+import org.candour.domain.journal.JournalEvent.InvitationWithdrawn;
+import org.candour.domain.journal.JournalEvent.PersonInvited;
+import org.candour.domain.journal.JournalEvent.PersonNamed;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.cases.ReferralValidator;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.Appointed;
-import org.candour.journal.JournalEvent.AppointmentEnded;
-import org.candour.journal.JournalEvent.HowToReach;
-import org.candour.journal.JournalEvent.InvitationAccepted;
-import org.candour.journal.JournalEvent.InvitationWithdrawn;
-import org.candour.journal.JournalEvent.PersonInvited;
-import org.candour.journal.JournalEvent.PersonNamed;
-import org.candour.tenancy.PersonId;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Who is known to a partnership and who holds what, by its journal. Whatever lists and authority

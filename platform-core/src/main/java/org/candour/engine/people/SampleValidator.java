@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.engine.ruling.ValidationResult;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEvent.SampleDrawn;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
-import org.candour.journal.EntryBasis;
-import org.candour.journal.JournalEvent.SampleDrawn;
-import org.candour.rule.Reason;
+import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates an audit sample. That only the scrutineer draws it, and how, is the product's rule

@@ -1,7 +1,7 @@
 package org.candour.engine.people;
 
 import java.util.Optional;
-import org.candour.rule.Rule;
+import org.candour.domain.rule.Rule;
 
 /**
  * A vacancy on a body.

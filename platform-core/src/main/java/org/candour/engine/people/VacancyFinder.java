@@ -4,13 +4,13 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.body.Body;
-import org.candour.body.Register;
-import org.candour.body.Seat;
-import org.candour.body.SeatResolver;
-import org.candour.body.appointment.Appointments;
-import org.candour.body.appointment.Deputises;
-import org.candour.rule.Sentence;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Register;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.rule.Sentence;
 
 /** Finds a body's vacant seats on a day, including seats that apply only to some cases. */
 public record VacancyFinder(

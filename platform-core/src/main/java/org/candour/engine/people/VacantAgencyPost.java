@@ -1,7 +1,7 @@
 package org.candour.engine.people;
 
 import java.util.Optional;
-import org.candour.rule.Rule;
+import org.candour.domain.rule.Rule;
 
 /**
  * A post that every agency must fill, and that this agency has not.

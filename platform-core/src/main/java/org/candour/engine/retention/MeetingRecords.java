@@ -10,20 +10,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.Arrived;
-import org.candour.journal.JournalEvent.ChairTaken;
-import org.candour.journal.JournalEvent.Erasure;
-import org.candour.journal.JournalEvent.ItemListed;
-import org.candour.journal.JournalEvent.MeetingCalled;
-import org.candour.journal.JournalEvent.MeetingCalledOff;
-import org.candour.journal.JournalEvent.MeetingFileAttached;
-import org.candour.journal.JournalEvent.MeetingLinked;
-import org.candour.journal.JournalEvent.MeetingMoved;
-import org.candour.journal.JournalEvent.MinutesAnswered;
-import org.candour.journal.JournalEvent.MinutesSent;
-import org.candour.journal.JournalEvent.OfRecord;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Arrived;
+import org.candour.domain.journal.JournalEvent.ChairTaken;
+import org.candour.domain.journal.JournalEvent.Erasure;
+import org.candour.domain.journal.JournalEvent.ItemListed;
+import org.candour.domain.journal.JournalEvent.MeetingCalled;
+import org.candour.domain.journal.JournalEvent.MeetingCalledOff;
+import org.candour.domain.journal.JournalEvent.MeetingFileAttached;
+import org.candour.domain.journal.JournalEvent.MeetingLinked;
+import org.candour.domain.journal.JournalEvent.MeetingMoved;
+import org.candour.domain.journal.JournalEvent.MinutesAnswered;
+import org.candour.domain.journal.JournalEvent.MinutesSent;
+import org.candour.domain.journal.JournalEvent.OfRecord;
 
 /** Groups a body's journal by meeting, for retention. */
 public final class MeetingRecords {

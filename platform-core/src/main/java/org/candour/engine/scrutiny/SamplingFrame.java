@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.involved.AccessRecord;
-import org.candour.engine.progress.CaseFile;
-import org.candour.journal.JournalEntry;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.participants.AccessRecord;
 
 /**
  * The population of a sample: cases whose first referral was received within these dates

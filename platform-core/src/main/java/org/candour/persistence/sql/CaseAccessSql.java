@@ -3,9 +3,9 @@ package org.candour.persistence.sql;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
-import org.candour.casework.store.AccessScope;
-import org.candour.casework.store.CaseAccessProjection;
-import org.candour.tenancy.PartnershipId;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseAccessProjection;
+import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Builds the SQL conditions that restrict a list to the cases a user may access.

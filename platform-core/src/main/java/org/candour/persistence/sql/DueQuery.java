@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.candour.casework.store.AccessScope;
-import org.candour.casework.store.DueFilter;
-import org.candour.casework.store.DueItem;
-import org.candour.casework.store.DueRow;
-import org.candour.persistence.row.OptionalKeyColumns;
-import org.candour.persistence.row.SqlTimestamps;
-import org.candour.tenancy.PartnershipId;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.DueFilter;
+import org.candour.application.store.DueItem;
+import org.candour.application.store.DueRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.OptionalKeyColumns;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 /**
  * Fetches one page of deadline rows in a single statement.

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,16 +9,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.candour.casework.store.AccessScope;
-import org.candour.casework.store.actions.ActionAccessScope;
-import org.candour.casework.store.actions.ActionFilter;
-import org.candour.casework.store.actions.ActionItem;
-import org.candour.casework.store.actions.ActionRepository;
-import org.candour.casework.store.actions.ActionRow;
-import org.candour.engine.actions.ActionStatus.State;
-import org.candour.persistence.row.AsciiKeys;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.actions.ActionAccessScope;
+import org.candour.application.store.actions.ActionFilter;
+import org.candour.application.store.actions.ActionItem;
+import org.candour.application.store.actions.ActionRepository;
+import org.candour.application.store.actions.ActionRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ActionStatus.State;
+import org.candour.persistence.jpa.AsciiKeys;
 
 /** The JDBC repository for the projection of actions across cases. */
 public record SqlActionRepository(Sql sql) implements ActionRepository {

@@ -8,14 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.journal.ExpectedAppointmentRows;
-import org.candour.casework.store.AppointmentRow;
-import org.candour.casework.store.Ids;
-import org.candour.casework.store.StoredEntry;
+import org.candour.application.journal.ExpectedAppointmentRows;
+import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.Ids;
+import org.candour.application.store.StoredEntry;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.AuditTrailSnapshot;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 /**
  * Reads a partnership's appointments from both the projection and the journal, as text for

@@ -10,9 +10,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.IntegrityViolation;
 import org.candour.proof.VerificationReport;
-import org.candour.tenancy.PartnershipId;
 
 /**
  * Verifies that every attached file is intact or was erased. It needs no key, because the entry

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.casework.store.Ids;
+import org.candour.application.store.Ids;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.AuditEntryRow;
 import org.candour.proof.AuditTrailSnapshot;
 import org.candour.proof.AuditValueRow;
@@ -22,7 +23,6 @@ import org.candour.proof.MerkleLeaf;
 import org.candour.proof.SignedTreeHead;
 import org.candour.proof.StampedLeaf;
 import org.candour.proof.VerificationKey;
-import org.candour.tenancy.PartnershipId;
 
 /**
  * Reads one partnership's audit trail on one connection, in slices of a few thousand entries. The

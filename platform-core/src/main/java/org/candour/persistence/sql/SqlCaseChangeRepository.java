@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.casework.store.AccessScope;
-import org.candour.casework.store.CaseRow;
-import org.candour.casework.store.Store;
-import org.candour.casework.store.Store.ChangedCases;
-import org.candour.casework.store.changes.WebhookRepository;
-import org.candour.casework.store.changes.WebhookRow;
-import org.candour.casework.store.changes.WebhookRow.Earlier;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Store;
+import org.candour.application.store.Store.ChangedCases;
+import org.candour.application.store.changes.WebhookRepository;
+import org.candour.application.store.changes.WebhookRow;
+import org.candour.application.store.changes.WebhookRow.Earlier;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 /** The JDBC repository for the case change feed and for webhook subscriptions. */
 public record SqlCaseChangeRepository(Sql sql) implements Store.CaseChanges, WebhookRepository {

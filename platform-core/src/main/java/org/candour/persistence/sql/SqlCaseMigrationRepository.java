@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.casework.store.moves.CaseMigrationRepository;
-import org.candour.persistence.row.SqlTimestamps;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.application.store.moves.CaseMigrationRepository;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 /** The JDBC repository for migrations of cases to another policy version. */
 public record SqlCaseMigrationRepository(Sql sql) implements CaseMigrationRepository {

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.casework.store.AccessRequestRow;
-import org.candour.casework.store.AccessScope;
-import org.candour.casework.store.CaseAccessProjection;
-import org.candour.casework.store.PartyRow;
-import org.candour.casework.store.Store;
-import org.candour.persistence.row.AsciiKeys;
-import org.candour.persistence.row.SqlTimestamps;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.application.store.AccessRequestRow;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseAccessProjection;
+import org.candour.application.store.PartyRow;
+import org.candour.application.store.Store;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.AsciiKeys;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.jspecify.annotations.Nullable;
 
 public record SqlCasePartyRepository(Sql sql) implements Store.Parties {

@@ -2,11 +2,11 @@ package org.candour.persistence.sql;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.casework.store.Store;
-import org.candour.casework.store.UnconfirmedAttendanceRow;
-import org.candour.persistence.row.SqlTimestamps;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.application.store.Store;
+import org.candour.application.store.UnconfirmedAttendanceRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 /** The JDBC repository for meeting records that attendees have not yet confirmed. */
 public record SqlConfirmationRepository(Sql sql) implements Store.Confirmations {

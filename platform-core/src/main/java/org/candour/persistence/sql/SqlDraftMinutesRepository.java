@@ -4,13 +4,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.store.DraftMinutesRepository;
-import org.candour.casework.store.MeetingRow;
-import org.candour.casework.store.minutes.MinutesTextRow;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.DraftMinutesRepository;
+import org.candour.application.store.MeetingRow;
+import org.candour.application.store.minutes.MinutesTextRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 /** The JDBC repository for draft minutes and for who must act on them next. */
 public record SqlDraftMinutesRepository(Sql sql) implements DraftMinutesRepository {

@@ -8,15 +8,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.store.policy.ChangedSentence;
-import org.candour.casework.store.policy.DraftRepository;
-import org.candour.casework.store.policy.DraftRow;
-import org.candour.casework.store.policy.PolicyText;
-import org.candour.casework.store.policy.RevisionRow;
-import org.candour.persistence.row.AsciiKeys;
-import org.candour.persistence.row.SqlTimestamps;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.application.store.policy.DraftRepository;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.application.store.policy.RevisionRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.AsciiKeys;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.jspecify.annotations.Nullable;
 
 public record SqlDraftRepository(Sql sql) implements DraftRepository {

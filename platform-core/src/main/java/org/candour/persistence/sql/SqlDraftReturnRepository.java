@@ -4,14 +4,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.store.returns.DraftAnswerRow;
-import org.candour.casework.store.returns.DraftReturnRepository;
-import org.candour.casework.store.returns.ReturnApprovalRow;
-import org.candour.casework.store.returns.ReturnKey;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.returns.DraftAnswerRow;
+import org.candour.application.store.returns.DraftReturnRepository;
+import org.candour.application.store.returns.ReturnApprovalRow;
+import org.candour.application.store.returns.ReturnKey;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 /** The JDBC repository for draft returns and their approvals. */
 public record SqlDraftReturnRepository(Sql sql) implements DraftReturnRepository {

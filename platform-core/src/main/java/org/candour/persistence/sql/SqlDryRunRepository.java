@@ -5,11 +5,11 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.candour.casework.store.moves.DryRunRepository;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.moves.DryRunRepository;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 /** The JDBC repository for dry runs of a policy against open cases. */
 public record SqlDryRunRepository(Sql sql) implements DryRunRepository {

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import org.candour.casework.store.AccessScope;
-import org.candour.casework.store.DueFilter;
-import org.candour.casework.store.DueItem;
-import org.candour.casework.store.DueRow;
-import org.candour.casework.store.Store;
-import org.candour.persistence.row.OptionalKeyColumns;
-import org.candour.persistence.row.SqlTimestamps;
-import org.candour.tenancy.PartnershipId;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.DueFilter;
+import org.candour.application.store.DueItem;
+import org.candour.application.store.DueRow;
+import org.candour.application.store.Store;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.OptionalKeyColumns;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 public record SqlDueDateRepository(Sql sql) implements Store.DueDates {
   private static final String COLUMNS =

@@ -2,12 +2,12 @@ package org.candour.persistence.sql;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.casework.store.ErasureRepository;
-import org.candour.casework.store.minutes.MinutesTextRow;
-import org.candour.casework.store.notes.OwnNoteRow;
-import org.candour.casework.store.returns.ReturnKey;
-import org.candour.persistence.row.SqlTimestamps;
-import org.candour.tenancy.PartnershipId;
+import org.candour.application.store.ErasureRepository;
+import org.candour.application.store.minutes.MinutesTextRow;
+import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.application.store.returns.ReturnKey;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 /** The SQL for erasing working data. {@link ErasureTargets} lists the tables. */
 public record SqlErasureRepository(Sql sql) implements ErasureRepository {

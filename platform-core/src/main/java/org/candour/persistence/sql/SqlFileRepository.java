@@ -5,13 +5,13 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.store.files.FileRepository;
-import org.candour.casework.store.files.FileRow;
-import org.candour.casework.store.files.FileRow.Scan;
-import org.candour.persistence.row.AsciiKeys;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.files.FileRepository;
+import org.candour.application.store.files.FileRow;
+import org.candour.application.store.files.FileRow.Scan;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.AsciiKeys;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
 
 /** The JDBC repository for attached files and their chunks. */
 public record SqlFileRepository(Sql sql) implements FileRepository {

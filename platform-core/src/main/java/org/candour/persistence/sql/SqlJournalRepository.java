@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.casework.store.Store;
-import org.candour.casework.store.StoredEntry;
-import org.candour.casework.store.StoredValue;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredEntry;
+import org.candour.application.store.StoredValue;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 import org.jspecify.annotations.Nullable;
 
 /**

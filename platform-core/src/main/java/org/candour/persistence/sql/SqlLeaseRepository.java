@@ -3,7 +3,7 @@ package org.candour.persistence.sql;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.candour.casework.store.Store;
+import org.candour.application.store.Store;
 
 public record SqlLeaseRepository(Sql sql) implements Store.Leases {
 

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.casework.store.AccessScope;
-import org.candour.casework.store.CaseMeetingRow;
-import org.candour.casework.store.MeetingItemRow;
-import org.candour.casework.store.MeetingRow;
-import org.candour.casework.store.Store;
-import org.candour.persistence.row.AsciiKeys;
-import org.candour.persistence.row.SqlTimestamps;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseMeetingRow;
+import org.candour.application.store.MeetingItemRow;
+import org.candour.application.store.MeetingRow;
+import org.candour.application.store.Store;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.persistence.jpa.AsciiKeys;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 public record SqlMeetingRepository(Sql sql) implements Store.Meetings {
 

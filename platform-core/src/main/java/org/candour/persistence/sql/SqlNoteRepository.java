@@ -6,14 +6,14 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.store.AccessScope;
-import org.candour.casework.store.NoteRepository;
-import org.candour.casework.store.notes.OwnNoteRow;
-import org.candour.casework.store.notes.OwnTaskItem;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.NoteRepository;
+import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.application.store.notes.OwnTaskItem;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 public record SqlNoteRepository(Sql sql) implements NoteRepository {
 

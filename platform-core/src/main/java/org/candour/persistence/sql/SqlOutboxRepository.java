@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.candour.casework.store.mail.OutboxRepository;
-import org.candour.casework.store.mail.OutboxRow;
-import org.candour.casework.store.mail.OutboxRow.State;
-import org.candour.persistence.row.AsciiKeys;
-import org.candour.persistence.row.SqlTimestamps;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.application.store.mail.OutboxRepository;
+import org.candour.application.store.mail.OutboxRow;
+import org.candour.application.store.mail.OutboxRow.State;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.AsciiKeys;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 /** The JDBC outbox. Workers use SKIP LOCKED so that they do not wait for each other's rows. */
 public record SqlOutboxRepository(Sql sql) implements OutboxRepository {

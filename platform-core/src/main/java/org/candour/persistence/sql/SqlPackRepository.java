@@ -4,15 +4,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.store.packs.PackCopyRow;
-import org.candour.casework.store.packs.PackCopyRow.State;
-import org.candour.casework.store.packs.PackFailure;
-import org.candour.casework.store.packs.PackRepository;
-import org.candour.casework.store.packs.PackRow;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.packs.PackCopyRow;
+import org.candour.application.store.packs.PackCopyRow.State;
+import org.candour.application.store.packs.PackFailure;
+import org.candour.application.store.packs.PackRepository;
+import org.candour.application.store.packs.PackRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 /** The JDBC repository for packs and their generated files. */
 public record SqlPackRepository(Sql sql) implements PackRepository {

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.casework.store.opening.ClosingRow;
-import org.candour.casework.store.opening.InvitationRow;
-import org.candour.casework.store.opening.PersonLinkRow;
-import org.candour.casework.store.opening.ProvisioningRepository;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.opening.ClosingRow;
+import org.candour.application.store.opening.InvitationRow;
+import org.candour.application.store.opening.PersonLinkRow;
+import org.candour.application.store.opening.ProvisioningRepository;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
 
 public record SqlProvisioningRepository(Sql sql) implements ProvisioningRepository {
 

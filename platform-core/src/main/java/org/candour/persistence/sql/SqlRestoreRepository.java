@@ -3,8 +3,8 @@ package org.candour.persistence.sql;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.store.opening.RestoreRepository;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.opening.RestoreRepository;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 public record SqlRestoreRepository(Sql sql) implements RestoreRepository {
 

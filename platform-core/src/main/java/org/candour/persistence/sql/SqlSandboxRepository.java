@@ -6,12 +6,12 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.store.opening.SandboxPolicyRef;
-import org.candour.casework.store.opening.SandboxRepository;
-import org.candour.casework.store.opening.SandboxRow;
-import org.candour.persistence.row.SqlTimestamps;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.application.store.opening.SandboxPolicyRef;
+import org.candour.application.store.opening.SandboxRepository;
+import org.candour.application.store.opening.SandboxRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 public record SqlSandboxRepository(Sql sql) implements SandboxRepository {
 

@@ -2,12 +2,12 @@ package org.candour.persistence.sql;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.casework.store.AccessScope;
-import org.candour.casework.store.SearchRepository;
-import org.candour.casework.store.minutes.MinutesTextRow;
-import org.candour.casework.store.notes.OwnNoteRow;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.SearchRepository;
+import org.candour.application.store.minutes.MinutesTextRow;
+import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 
 /** The SQL implementation of {@link SearchRepository}. */
 public record SqlSearchRepository(Sql sql) implements SearchRepository {

@@ -6,11 +6,11 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.store.SessionRow;
-import org.candour.casework.store.Store;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.SessionRow;
+import org.candour.application.store.Store;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
-import org.candour.tenancy.PersonId;
 
 public record SqlSessionRepository(Sql sql) implements Store.Sessions {
 

@@ -9,15 +9,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.store.Store;
-import org.candour.persistence.row.SqlTimestamps;
+import org.candour.application.store.Store;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 import org.candour.proof.MerkleLeaf;
 import org.candour.proof.SignedTreeHead;
 import org.candour.proof.StampedLeaf;
 import org.candour.proof.TreeHead;
 import org.candour.proof.VerificationKey;
-import org.candour.tenancy.PartnershipId;
 
 /** The JDBC repository for signed tree heads and their leaves. */
 public record SqlTreeHeadRepository(Sql sql) implements Store.Heads {

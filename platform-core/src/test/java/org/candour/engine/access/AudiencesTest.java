@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.stream.Stream;
-import org.candour.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent;
 import org.junit.jupiter.api.Test;
 
 class AudiencesTest {

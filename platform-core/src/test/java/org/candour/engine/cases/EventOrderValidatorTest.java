@@ -10,13 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.criteria.Value;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Corrected;
 import org.candour.engine.CaseScenario;
 import org.candour.engine.PeopleFixtures;
-import org.candour.engine.ruling.Ruling;
-import org.candour.journal.EntryBasis;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.Corrected;
+import org.candour.engine.validation.Ruling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -4,13 +4,13 @@ import java.time.Month;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.Agenda;
-import org.candour.body.AgendaItem;
-import org.candour.body.AgendaItem.Publicity;
-import org.candour.config.part.FrameworkParseContext;
-import org.candour.config.part.MonthListParser;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
+import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.parser.MonthListParser;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.body.Agenda;
+import org.candour.domain.body.AgendaItem;
+import org.candour.domain.body.AgendaItem.Publicity;
 
 /**
  * Parses a body's standing agenda items, each for every meeting or for meetings in given months.

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.body.Body;
-import org.candour.body.Seat;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.part.CriterionParser;
-import org.candour.config.part.FrameworkParseContext;
-import org.candour.config.part.SymbolKind;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.framework.BusinessRules;
-import org.candour.framework.Constitution;
-import org.candour.rule.Rule;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.parser.CriterionParser;
+import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.parser.SymbolKind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Seat;
+import org.candour.domain.framework.BusinessRules;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.rule.Rule;
 
 /** Parses a body: its seats, chair, quorum and voting method. */
 public final class BodyParser {

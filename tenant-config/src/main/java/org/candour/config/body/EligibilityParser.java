@@ -1,14 +1,14 @@
 package org.candour.config.body;
 
 import java.util.Optional;
-import org.candour.body.Eligibility;
-import org.candour.body.Exclusion;
-import org.candour.config.part.CriterionParser;
-import org.candour.config.part.FrameworkParseContext;
-import org.candour.config.part.SymbolKind;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.rule.Rule;
+import org.candour.config.parser.CriterionParser;
+import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.parser.SymbolKind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.body.Eligibility;
+import org.candour.domain.body.Exclusion;
+import org.candour.domain.rule.Rule;
 
 /** Parses the conditions of an appointment: exclusions, required declarations and who appoints. */
 public final class EligibilityParser {

@@ -4,14 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.part.FrameworkParseContext;
-import org.candour.config.part.KeywordSet;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.quorum.vote.Electorate;
-import org.candour.quorum.vote.Hurdle;
-import org.candour.quorum.vote.Hurdles;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.parser.KeywordSet;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.quorum.vote.Electorate;
+import org.candour.domain.quorum.vote.Hurdle;
+import org.candour.domain.quorum.vote.Hurdles;
 
 /** Parses weighted voting: the weight of each seat and the thresholds that a vote must reach. */
 final class HurdleParser {

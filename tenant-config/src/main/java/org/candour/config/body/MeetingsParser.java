@@ -3,13 +3,13 @@ package org.candour.config.body;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.MeetingMode;
-import org.candour.body.MeetingProgramme;
-import org.candour.config.part.FrameworkParseContext;
-import org.candour.config.part.FrequencyParser;
-import org.candour.config.part.KeywordSet;
-import org.candour.config.tree.YamlSection;
-import org.candour.rule.Rule;
+import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.parser.FrequencyParser;
+import org.candour.config.parser.KeywordSet;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.MeetingProgramme;
+import org.candour.domain.rule.Rule;
 
 /** Parses how often a body meets, given as one rule or a list of rules. */
 final class MeetingsParser {

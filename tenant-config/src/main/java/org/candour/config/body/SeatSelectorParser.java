@@ -1,11 +1,11 @@
 package org.candour.config.body;
 
 import java.util.Optional;
-import org.candour.config.part.FrameworkParseContext;
-import org.candour.config.part.SymbolKind;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.quorum.SeatClass;
+import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.parser.SymbolKind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.quorum.SeatClass;
 
 /** Parses a selection of seats: those with a tag, those without it, or all. */
 final class SeatSelectorParser {

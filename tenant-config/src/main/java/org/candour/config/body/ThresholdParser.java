@@ -3,11 +3,11 @@ package org.candour.config.body;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.part.FrameworkParseContext;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.quorum.Threshold;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.quorum.Threshold;
 
 /** Parses a threshold: {@code at least} or {@code more than} a number or a share. */
 final class ThresholdParser {

@@ -4,21 +4,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.part.CriterionParser;
-import org.candour.config.part.FrameworkParseContext;
-import org.candour.config.part.KeywordSet;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.quorum.vote.AllAye;
-import org.candour.quorum.vote.CastingVote;
-import org.candour.quorum.vote.Electorate;
-import org.candour.quorum.vote.Majority;
-import org.candour.quorum.vote.Unanimity;
-import org.candour.quorum.vote.Voting;
-import org.candour.quorum.vote.VotingNotSet;
-import org.candour.rule.Rule;
-import org.candour.rule.Sentence;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.parser.CriterionParser;
+import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.parser.KeywordSet;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.quorum.vote.AllAye;
+import org.candour.domain.quorum.vote.CastingVote;
+import org.candour.domain.quorum.vote.Electorate;
+import org.candour.domain.quorum.vote.Majority;
+import org.candour.domain.quorum.vote.Unanimity;
+import org.candour.domain.quorum.vote.Voting;
+import org.candour.domain.quorum.vote.VotingNotSet;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
 
 /** Parses a body's voting method. The key is required, even if its value is "not set". */
 final class VotingParser {

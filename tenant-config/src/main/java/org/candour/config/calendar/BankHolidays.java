@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import org.candour.time.WorkingCalendar;
+import org.candour.domain.time.WorkingCalendar;
 
 /**
  * Provides working calendars based on a region's bank holidays. These are the days published at

@@ -2,10 +2,10 @@ package org.candour.config.example;
 
 import java.time.LocalDate;
 import java.util.Map;
-import org.candour.criteria.Value;
-import org.candour.engine.involved.AccessRecord;
-import org.candour.journal.JournalEvent;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.participants.AccessRecord;
 
 /** Turns an example's case access action into a journal event and chooses who submits it. */
 record AccessActionRunner(ExampleCommand.Access act) {

@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.candour.criteria.Facts;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.form.PathwayQuestion;
-import org.candour.time.OnDate;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.time.OnDate;
 
 /** Supplies a default answer for each required question that an example omits. */
 record DefaultAnswerGenerator(Facts facts, LocalDate today) {

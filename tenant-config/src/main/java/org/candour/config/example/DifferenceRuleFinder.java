@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.candour.framework.Constitution;
-import org.candour.rule.Rule;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.rule.Rule;
 
 /** Identifies the rules that make an example's outcome differ from its expectations. */
 record DifferenceRuleFinder(ExampleExpectations then, EngineReply reply) {

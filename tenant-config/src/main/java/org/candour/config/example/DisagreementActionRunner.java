@@ -2,11 +2,11 @@ package org.candour.config.example;
 
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEvent;
-import org.candour.pathway.EscalationPath;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 
 /** Runs the actions that raise, escalate and settle a disagreement. */
 record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction deed) {

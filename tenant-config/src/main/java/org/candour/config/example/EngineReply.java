@@ -3,14 +3,14 @@ package org.candour.config.example;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.Chair;
+import org.candour.domain.body.Chair;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.quorum.QuorumVerdict;
+import org.candour.domain.quorum.vote.VoteVerdict;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.people.AppointmentValidationResult;
-import org.candour.engine.ruling.Ruling;
-import org.candour.framework.Constitution;
-import org.candour.journal.EntryFlag;
-import org.candour.quorum.QuorumVerdict;
-import org.candour.quorum.vote.VoteVerdict;
-import org.candour.rule.Reason;
+import org.candour.engine.validation.Ruling;
 
 /**
  * The engine's response to one action.

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.appointment.Appointment;
-import org.candour.config.defect.SourceLocation;
-import org.candour.criteria.Value;
+import org.candour.config.error.SourceLocation;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Value;
 
 /**
  * A given-when-then example that tests the framework rules it names.

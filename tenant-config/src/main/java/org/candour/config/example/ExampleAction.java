@@ -2,8 +2,8 @@ package org.candour.config.example;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.config.defect.SourceLocation;
-import org.candour.time.EventTime;
+import org.candour.config.error.SourceLocation;
+import org.candour.domain.time.EventTime;
 
 /**
  * One action in an example.

@@ -7,18 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.body.AttendanceClass;
-import org.candour.body.MeetingMode;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.form.Option;
-import org.candour.form.PathwayQuestion;
-import org.candour.pathway.DecisionOption;
-import org.candour.pathway.EndorsementOutcome;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
-import org.candour.quorum.vote.Ballot;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.quorum.vote.Ballot;
 
 /** Parses one action in an example. The key that is present determines the kind of action. */
 record ExampleActionParser(ExampleParseContext readers, Optional<String> defaultReview) {

@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.candour.criteria.Value;
-import org.candour.engine.ruling.Ruling;
-import org.candour.form.PathwayQuestion;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.Sitting;
-import org.candour.pathway.Owner;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
-import org.candour.pathway.TimeLimit;
-import org.candour.tenancy.PersonId;
-import org.candour.time.OnDate;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.validation.Ruling;
 
 /** Runs an example's actions one at a time, each by default as a person who owns it. */
 record ExampleActionRunner(ExampleRun run, Example example) {
@@ -43,7 +43,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     }
     if (act instanceof ExampleCommand.Meet meet) {
       return new ExampleMeetingRunner(run)
-          .meet(meet, new org.candour.criteria.Facts(example.facts()));
+          .meet(meet, new org.candour.domain.criteria.Facts(example.facts()));
     }
     if (act instanceof ExampleCommand.Hold hold) {
       run.recordMeetings(hold.meetings());
@@ -183,8 +183,8 @@ record ExampleActionRunner(ExampleRun run, Example example) {
             .agency()
             .or(() -> run.agencyOf(by))
             .orElseGet(() -> run.framework().agencies().keySet().iterator().next());
-    org.candour.criteria.Facts facts =
-        run.isCaseOpened() ? run.facts() : new org.candour.criteria.Facts(example.facts());
+    org.candour.domain.criteria.Facts facts =
+        run.isCaseOpened() ? run.facts() : new org.candour.domain.criteria.Facts(example.facts());
     what.add(
         new JournalEvent.ReviewOpened(
             run.review(refer.type()),
@@ -229,7 +229,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
 
   private static Optional<String> firstAnswer(Step step) {
     return step instanceof Step.Obligation duty
-        ? duty.answers().stream().map(org.candour.form.Option::id).findFirst()
+        ? duty.answers().stream().map(org.candour.domain.form.Option::id).findFirst()
         : Optional.empty();
   }
 

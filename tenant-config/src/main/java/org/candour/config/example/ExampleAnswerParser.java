@@ -5,11 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 
 /** Parses one answer in an example according to its field's type. */
 record ExampleAnswerParser(ExampleParseContext readers, YamlSection section) {

@@ -2,14 +2,14 @@ package org.candour.config.example;
 
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Deputises;
-import org.candour.body.appointment.Holding;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.body.appointment.HoldsSeat;
-import org.candour.body.appointment.WorksFor;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.body.appointment.WorksFor;
 
 /** Parses an existing or proposed appointment in an example. */
 record ExampleAppointmentParser(ExampleParseContext readers) {

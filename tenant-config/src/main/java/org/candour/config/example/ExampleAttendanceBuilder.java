@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.AttendanceClass;
-import org.candour.body.Attendee;
-import org.candour.body.Body;
-import org.candour.body.MeetingMode;
-import org.candour.body.SeatOffer;
-import org.candour.body.SeatResolver;
-import org.candour.criteria.Facts;
-import org.candour.framework.Constitution;
-import org.candour.quorum.vote.Ballot;
-import org.candour.quorum.vote.Vote;
-import org.candour.quorum.vote.VotingNotSet;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.SeatOffer;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.quorum.vote.VotingNotSet;
 
 /** Builds the attendees, seats and votes for an example's meetings. */
 record ExampleAttendanceBuilder(ExampleRun run) {

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.AttendanceClass;
-import org.candour.body.MeetingMode;
-import org.candour.body.MeetingProgramme;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.frequency.Occurrences;
-import org.candour.criteria.Value;
-import org.candour.quorum.vote.Ballot;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.MeetingProgramme;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.frequency.Occurrences;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.quorum.vote.Ballot;
 
 /**
  * An operation in an example. Required questions that the example omits are answered automatically,

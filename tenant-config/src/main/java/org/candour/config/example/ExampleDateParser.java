@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Optional;
-import org.candour.time.AtInstant;
-import org.candour.time.EventTime;
-import org.candour.time.LondonTime;
-import org.candour.time.OnDate;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
 
 /** Parses the dates and times used in examples: {@code 2026-03-02} or {@code 2026-03-02 09:15}. */
 final class ExampleDateParser {

@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.time.DeadlineCalculation;
-import org.candour.time.LondonTime;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 
 /** Formats the deadlines of an example's case in the notation that examples use. */
 record ExampleDeadlineFormatter(ExampleRun run, Example example) {

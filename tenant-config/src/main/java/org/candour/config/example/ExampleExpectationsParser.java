@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
 
 /** Parses the {@code then} section of an example. */
 record ExampleExpectationsParser(ExampleParseContext readers) {

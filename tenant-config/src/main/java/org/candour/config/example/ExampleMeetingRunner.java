@@ -8,22 +8,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.candour.body.Attendee;
-import org.candour.body.Chair;
-import org.candour.body.MeetingMode;
-import org.candour.criteria.Facts;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.Chair;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.quorum.SeatOccupancy;
+import org.candour.domain.quorum.vote.Poll;
+import org.candour.domain.quorum.vote.VoteVerdict;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.engine.ruling.Ruling;
-import org.candour.framework.Constitution;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.Sitting;
-import org.candour.quorum.SeatOccupancy;
-import org.candour.quorum.vote.Poll;
-import org.candour.quorum.vote.VoteVerdict;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
-import org.candour.time.AtInstant;
+import org.candour.engine.validation.Ruling;
 
 /**
  * Runs an example's meetings: through the body's journal if a case is on the agenda, otherwise

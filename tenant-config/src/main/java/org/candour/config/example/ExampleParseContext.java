@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.candour.config.defect.ErrorCollector;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.form.PathwayQuestion;
-import org.candour.framework.Framework;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 
 /** The context and helpers shared by the example parsers. */
 record ExampleParseContext(Framework framework, ErrorCollector defects) {

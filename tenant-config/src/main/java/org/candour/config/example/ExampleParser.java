@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.body.appointment.Appointment;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.criteria.Value;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Value;
 
 /** Parses one example. */
 record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {

@@ -5,19 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.body.Body;
-import org.candour.body.Post;
-import org.candour.body.Seat;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.Appointments;
-import org.candour.body.appointment.Deputises;
-import org.candour.body.appointment.Holding;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.body.appointment.HoldsSeat;
-import org.candour.body.appointment.WorksFor;
-import org.candour.framework.Constitution;
-import org.candour.framework.Framework;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Post;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * The default people in every example: one for each post, named after the post; one employee of

@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.body.AgendaItem;
-import org.candour.body.frequency.ExpectedOccurrence;
+import org.candour.domain.body.AgendaItem;
+import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.RecurringObligation;
 

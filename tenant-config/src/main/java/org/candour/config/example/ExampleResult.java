@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.config.defect.SourceLocation;
+import org.candour.config.error.SourceLocation;
 
 /**
  * The result of running one example.

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.candour.framework.Framework;
-import org.candour.rule.Reason;
-import org.candour.time.WorkingCalendar;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.WorkingCalendar;
 
 /**
  * Runs examples against one framework. Most examples start alike, so each shared prefix of {@code

@@ -4,17 +4,17 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.body.Body;
-import org.candour.body.Seat;
-import org.candour.criteria.Answer;
-import org.candour.criteria.Facts;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.framework.Constitution;
-import org.candour.pathway.EscalationPath;
-import org.candour.pathway.Owner;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.Step;
-import org.candour.pathway.WeightedCriterion;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Seat;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.engine.assessment.ReviewStatus;
 
 /** Formats the state of steps, tests and seats in example notation. */
 record ExampleStepFormatter(ExampleRun run, Example example) {

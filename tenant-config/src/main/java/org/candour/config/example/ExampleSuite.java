@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.config.defect.ErrorCollector;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
-import org.candour.framework.Framework;
-import org.candour.time.WorkingCalendar;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.WorkingCalendar;
 
 /**
  * The examples of one framework. They run on the real engine with their own in-memory case, people

@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.body.Chair;
+import org.candour.domain.body.Chair;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.quorum.QuorumRequirement;
+import org.candour.domain.quorum.QuorumVerdict;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.people.VacantAgencyPost;
-import org.candour.journal.EntryFlag;
-import org.candour.quorum.QuorumRequirement;
-import org.candour.quorum.QuorumVerdict;
-import org.candour.rule.Reason;
 
 /**
  * Compares the actual outcome of an example with its expectations and describes each difference in
@@ -245,7 +245,7 @@ final class ExpectationComparison {
 
   private Set<String> toDeclare(String who) {
     return run.visibleTo(who).toDeclare().stream()
-        .map(org.candour.pathway.CaseAccessRules.Declaration::id)
+        .map(org.candour.domain.pathway.CaseAccessRules.Declaration::id)
         .collect(Collectors.toSet());
   }
 

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.candour.body.MeetingMode;
-import org.candour.body.MeetingProgramme.Held;
-import org.candour.body.frequency.Occurrences;
-import org.candour.body.frequency.Occurrences.Time;
-import org.candour.config.defect.FrameworkError.Kind;
-import org.candour.config.tree.YamlNode;
-import org.candour.config.tree.YamlSection;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.MeetingProgramme.Held;
+import org.candour.domain.body.frequency.Occurrences;
+import org.candour.domain.body.frequency.Occurrences.Time;
 
 /** Parses the example actions that take place outside any review. */
 record NonReviewActionParser(ExampleParseContext readers) {

@@ -8,17 +8,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.criteria.Answer;
-import org.candour.criteria.Facts;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.framework.Framework;
-import org.candour.pathway.DecisionOption;
-import org.candour.pathway.EndorsementOutcome;
-import org.candour.pathway.Owner;
-import org.candour.pathway.Step;
-import org.candour.pathway.StepGuard.After;
-import org.candour.rule.Reason;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard.After;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
 
 /** Completes all the prerequisites of a step, so that an example can start at the step it tests. */
 record PrerequisiteRunner(
@@ -104,7 +104,7 @@ record PrerequisiteRunner(
   }
 
   private ExampleCommand duty(Step.Obligation duty, Set<String> wanted) {
-    List<String> answers = duty.answers().stream().map(org.candour.form.Option::id).toList();
+    List<String> answers = duty.answers().stream().map(org.candour.domain.form.Option::id).toList();
     Optional<String> answer =
         answers.isEmpty() ? Optional.empty() : Optional.of(pick(duty, wanted, answers));
     if (duty.owner() instanceof Owner.ByAgency each) {
@@ -158,7 +158,7 @@ record PrerequisiteRunner(
         ((Step.Obligation) earlier.step())
             .answers().stream()
                 .filter(answer -> how.outcomes().contains(answer.id()))
-                .map(org.candour.form.Option::label)
+                .map(org.candour.domain.form.Option::label)
                 .collect(Collectors.toSet());
     return earlier.byAgency().entrySet().stream()
         .filter(

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.framework.Framework;
-import org.candour.pathway.ReviewType;
-import org.candour.pathway.TimeLimit;
-import org.candour.pathway.TimeLimitShape;
-import org.candour.time.LondonTime;
-import org.candour.time.OnDate;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
 
 /**
  * Describes the deadline that a time limit gives from a sample date, so that the author need not

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.time.LondonTime;
+import org.candour.domain.time.LondonTime;
 
 /**
  * Replaces ids with display names in messages that were written for authors who edit the YAML.

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.form.FormField.Kind;
-import org.candour.config.plain.PolicyClause;
-import org.candour.config.plain.PolicyStatement;
+import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyStatement;
 
 /**
  * Where and how a sentence of the policy is edited.

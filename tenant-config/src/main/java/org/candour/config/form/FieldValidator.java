@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.FrameworkReader;
-import org.candour.config.defect.ErrorCollector;
-import org.candour.config.defect.FrameworkError;
-import org.candour.config.defect.FrameworkError.Kind;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
-import org.candour.config.part.InformalInputNormaliser;
-import org.candour.config.tree.BoundedYamlParser;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.parser.InformalInputNormaliser;
+import org.candour.config.yaml.BoundedYamlParser;
 
 /**
  * A submitted value that would make the policy invalid. Values are validated by applying them and

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.config.part.InformalInputNormaliser;
-import org.candour.form.TextInput;
+import org.candour.config.parser.InformalInputNormaliser;
+import org.candour.domain.form.TextInput;
 
 /** Converts between document values and form field values. */
 final class FieldValueMapper {

@@ -6,13 +6,13 @@ import java.util.Optional;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
-import org.candour.config.defect.ErrorCollector;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleSuite;
-import org.candour.config.plain.InvalidSectionMask;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.tree.BoundedYamlParser;
-import org.candour.framework.Framework;
+import org.candour.config.prose.InvalidSectionMask;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.yaml.BoundedYamlParser;
+import org.candour.domain.framework.Framework;
 
 /**
  * The result of parsing a draft. A draft with errors can still be rendered as sentences, provided

@@ -10,6 +10,6 @@ public interface PolicyFormSubmission {
 
   /** Returns the first value, trimmed, or an empty string if there is none. */
   default String text(String name) {
-    return all(name).stream().findFirst().map(org.candour.form.TextInput::strip).orElse("");
+    return all(name).stream().findFirst().map(org.candour.domain.form.TextInput::strip).orElse("");
   }
 }

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.config.UploadContext;
-import org.candour.config.defect.FrameworkError;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
+import org.candour.config.error.FrameworkError;
 
 /**
  * The effect of removing a section. Rules that it defines and that other sections use move to

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.candour.config.part.InformalInputNormaliser;
+import org.candour.config.parser.InformalInputNormaliser;
 
 /**
  * Maps between everyday quorum wording and the policy's keys. "A majority" is stored as {@code more

@@ -7,14 +7,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.casework.request.BundledUpdate;
-import org.candour.casework.store.policy.PolicyText;
+import org.candour.application.request.BundledUpdate;
+import org.candour.application.store.policy.PolicyText;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.edit.ReleaseMetadata;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.form.RuleNumberCollisionResolver;
-import org.candour.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Applies a newer bundled version to a partnership's policy by a three-way merge.

@@ -8,24 +8,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.casework.store.policy.ChangedSentence;
-import org.candour.casework.store.policy.PolicyText;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.application.store.policy.PolicyText;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
-import org.candour.config.defect.FrameworkError;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlLayout;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
-import org.candour.config.mending.ExampleProblems;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyChanges;
-import org.candour.config.plain.PolicyStatement;
-import org.candour.framework.Framework;
-import org.candour.rule.Reason;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.config.prose.PolicyStatement;
+import org.candour.config.repair.ExampleProblems;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
 
 /**
  * Compares, validates and prepares the text of draft policies. A draft with errors can still be

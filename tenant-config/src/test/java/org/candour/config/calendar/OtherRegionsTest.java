@@ -14,7 +14,7 @@ import java.util.Locale;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
-import org.candour.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

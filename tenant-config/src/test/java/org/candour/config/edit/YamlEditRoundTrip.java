@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.BundledFrameworks;
-import org.candour.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Changes, adds to and removes every part of every bundled framework, one at a time. Each edit

@@ -9,7 +9,7 @@ import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.ValidFrameworkFixture;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.FrameworkError;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

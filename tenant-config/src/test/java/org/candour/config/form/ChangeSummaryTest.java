@@ -11,12 +11,12 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdit;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyChanges;
-import org.candour.config.plain.PolicyChanges.Changed;
-import org.candour.config.plain.PolicyChapter;
-import org.candour.config.plain.PolicyClause;
-import org.candour.rule.Rule;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.config.prose.PolicyChanges.Changed;
+import org.candour.config.prose.PolicyChapter;
+import org.candour.config.prose.PolicyClause;
+import org.candour.domain.rule.Rule;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyChapter;
-import org.candour.config.plain.PolicyClause;
-import org.candour.config.plain.PolicyStatement;
-import org.candour.framework.Framework;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChapter;
+import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyStatement;
+import org.candour.domain.framework.Framework;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.BundledFrameworks;
-import org.candour.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PartnershipId;
 
 /** Test fixture: the bundled frameworks as editable policies. */
 public final class EditablePolicyFixtures {

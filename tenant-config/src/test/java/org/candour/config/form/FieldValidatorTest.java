@@ -14,10 +14,10 @@ import java.util.Set;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
-import org.candour.config.part.InformalInputNormaliser;
-import org.candour.config.plain.InvalidSectionMask;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyStatement;
+import org.candour.config.parser.InformalInputNormaliser;
+import org.candour.config.prose.InvalidSectionMask;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyStatement;
 import org.junit.jupiter.api.Test;
 
 class FieldValidatorTest {

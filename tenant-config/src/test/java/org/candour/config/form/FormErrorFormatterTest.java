@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.candour.config.UploadContext;
-import org.candour.config.defect.FrameworkError;
 import org.candour.config.edit.YamlEdit;
+import org.candour.config.error.FrameworkError;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

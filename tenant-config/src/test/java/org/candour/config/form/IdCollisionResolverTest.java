@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.UploadContext;
-import org.candour.config.defect.FrameworkError;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.edit.YamlEdit;
+import org.candour.config.error.FrameworkError;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdits;
-import org.candour.config.plain.PolicyChanges;
+import org.candour.config.prose.PolicyChanges;
 
 /** Benchmarks changing one quorum in the largest framework and describing the result. */
 public final class PolicyChangeBenchmark {

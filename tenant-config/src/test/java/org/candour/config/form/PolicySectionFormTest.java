@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.config.FrameworkReader;
-import org.candour.config.defect.FrameworkError;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
+import org.candour.config.error.FrameworkError;
 import org.junit.jupiter.api.Test;
 
 class PolicySectionFormTest {

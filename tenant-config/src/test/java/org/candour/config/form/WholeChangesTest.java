@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.request.TemplateParameters;
+import org.candour.application.request.TemplateParameters;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.UploadContext;
-import org.candour.config.defect.FrameworkError;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
-import org.candour.config.plain.PolicyChanges;
-import org.candour.config.plain.PolicyChanges.Changed;
-import org.candour.tenancy.PartnershipId;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.config.prose.PolicyChanges.Changed;
+import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.Test;
 
 class WholeChangesTest {

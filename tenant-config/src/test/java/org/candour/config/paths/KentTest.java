@@ -13,15 +13,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.journal.JournalEvent.DisagreementRaised;
-import org.candour.journal.JournalEvent.DisagreementSettled;
-import org.candour.journal.JournalEvent.Extended;
-import org.candour.journal.JournalEvent.StepDone;
-import org.candour.quorum.vote.Ballot;
-import org.candour.quorum.vote.Vote;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.DisagreementRaised;
+import org.candour.domain.journal.JournalEvent.DisagreementSettled;
+import org.candour.domain.journal.JournalEvent.Extended;
+import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.StepStatus.State;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -86,9 +86,10 @@ class KentTest {
             .on("2026-03-25")
             .by("nurse")
             .refused(
-                new org.candour.journal.JournalEvent.CaseOpened("T-2"),
-                new org.candour.journal.JournalEvent.FactsRecorded(Map.of("panel-notified", yes())),
-                new org.candour.journal.JournalEvent.ReviewOpened(
+                new org.candour.domain.journal.JournalEvent.CaseOpened("T-2"),
+                new org.candour.domain.journal.JournalEvent.FactsRecorded(
+                    Map.of("panel-notified", yes())),
+                new org.candour.domain.journal.JournalEvent.ReviewOpened(
                     CaseDriver.REVIEW,
                     "rapid-review",
                     "hospitals",
@@ -167,8 +168,8 @@ class KentTest {
 
     assertEquals(yes(), path.facts().of("recurrent-themes"));
     var tests = path.journal().get(path.journal().size() - 1).verdict().criteria();
-    assertEquals(org.candour.criteria.Answer.YES, tests.get("KE-E-06").answer());
-    assertEquals(org.candour.criteria.Answer.NO, tests.get("KE-E-07").answer());
+    assertEquals(org.candour.domain.criteria.Answer.YES, tests.get("KE-E-06").answer());
+    assertEquals(org.candour.domain.criteria.Answer.NO, tests.get("KE-E-07").answer());
   }
 
   @Test
@@ -213,7 +214,7 @@ class KentTest {
     return "director-integrated";
   }
 
-  private org.candour.journal.JournalEvent sent() {
+  private org.candour.domain.journal.JournalEvent sent() {
     return path.done("outcome-to-panel", Map.of("covering-letter", yes()));
   }
 

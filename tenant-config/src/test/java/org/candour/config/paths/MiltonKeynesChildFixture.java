@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReader;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.framework.Framework;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.quorum.vote.Ballot;
-import org.candour.quorum.vote.Vote;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * Test fixture: a fictional child's rapid review in Milton Keynes, at referral, at decision and

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
-import org.candour.criteria.Answer;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.quorum.vote.Ballot;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.engine.assessment.StepStatus.State;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.example.Example;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;

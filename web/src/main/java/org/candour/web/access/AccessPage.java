@@ -3,7 +3,7 @@ package org.candour.web.access;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.candour.casework.access.AccessView;
+import org.candour.application.access.AccessView;
 import org.candour.engine.access.AccessDecision;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;

@@ -14,18 +14,18 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Set;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Command;
-import org.candour.casework.request.Caller;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.request.Caller;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the declarations that a user must make before any part of a case is shown. */

@@ -2,13 +2,13 @@ package org.candour.web.access;
 
 import java.util.List;
 import java.util.UUID;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.Caller;
-import org.candour.engine.progress.ReviewStatus;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.Caller;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.ReasonView;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.shared.ReasonView;
 
 /**
  * View model of the declarations required before a case is shown.

@@ -1,8 +1,8 @@
 package org.candour.web.actions;
 
-import org.candour.casework.actions.ActionSearchCriteria;
-import org.candour.casework.actions.ActionSearchCriteria.ProgressFilter;
-import org.candour.web.shared.Urls;
+import org.candour.application.actions.ActionSearchCriteria;
+import org.candour.application.actions.ActionSearchCriteria.ProgressFilter;
+import org.candour.web.common.Urls;
 
 /** Converts between query parameters and the filter of the action list. */
 final class ActionFilterParams {

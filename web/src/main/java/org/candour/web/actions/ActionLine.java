@@ -1,12 +1,12 @@
 package org.candour.web.actions;
 
 import java.time.LocalDate;
-import org.candour.casework.actions.ActionView;
-import org.candour.engine.actions.ActionStatus;
-import org.candour.engine.actions.ActionStatus.State;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Badge;
-import org.candour.web.shared.Urls;
+import org.candour.application.actions.ActionView;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.ActionStatus.State;
+import org.candour.web.common.Badge;
+import org.candour.web.common.Urls;
 
 /**
  * A one-line summary of an action.

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.casework.access.AccessView.AgencyRepresentatives;
-import org.candour.tenancy.PersonId;
+import org.candour.application.access.AccessView.AgencyRepresentatives;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.web.form.Question.Pick;
 
 /**

@@ -4,15 +4,15 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.candour.casework.access.AccessView.AgencyRepresentatives;
-import org.candour.casework.actions.ActionView;
-import org.candour.journal.JournalEvent.ActionReported.Progress;
+import org.candour.application.access.AccessView.AgencyRepresentatives;
+import org.candour.application.actions.ActionView;
+import org.candour.domain.journal.JournalEvent.ActionReported.Progress;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.shared.Urls;
 
 /**
  * View model of one action.

@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.actions.ActionView;
-import org.candour.casework.cases.CaseView;
-import org.candour.engine.actions.ActionPlan;
+import org.candour.application.actions.ActionView;
+import org.candour.application.cases.CaseView;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.web.cases.CaseHeader;
 
 /**

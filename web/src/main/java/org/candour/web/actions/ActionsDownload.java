@@ -10,9 +10,9 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.Casework;
-import org.candour.edge.WorkbookDownload;
-import org.candour.web.shared.PageCallerResolver;
+import org.candour.application.Casework;
+import org.candour.http.WorkbookDownload;
+import org.candour.web.common.PageCallerResolver;
 
 /**
  * Downloads the actions across all cases as a spreadsheet. It renders no page, so it is not an MVC

@@ -5,15 +5,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.candour.casework.actions.ActionSearchCriteria;
-import org.candour.casework.actions.ActionSearchCriteria.ProgressFilter;
-import org.candour.casework.actions.ActionView;
-import org.candour.casework.request.Caller;
-import org.candour.casework.request.ListRows;
+import org.candour.application.actions.ActionSearchCriteria;
+import org.candour.application.actions.ActionSearchCriteria.ProgressFilter;
+import org.candour.application.actions.ActionView;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
+import org.candour.web.common.Link;
+import org.candour.web.common.Pager;
+import org.candour.web.common.Urls;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Pager;
-import org.candour.web.shared.Urls;
 
 /**
  * View model of the action list across all cases.

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.candour.casework.actions.ActionSearchCriteria;
-import org.candour.casework.actions.ActionView;
-import org.candour.casework.request.Caller;
-import org.candour.time.LondonTime;
+import org.candour.application.actions.ActionSearchCriteria;
+import org.candour.application.actions.ActionView;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
 
 /**
  * View model of the action report for a board: each recommendation with its actions and what

@@ -1,11 +1,11 @@
 package org.candour.web.actions;
 
 import java.util.List;
-import org.candour.casework.cases.CaseView;
-import org.candour.engine.involved.ActionDissemination;
-import org.candour.engine.progress.StepStatus;
-import org.candour.pathway.Step;
-import org.candour.rule.Sentence;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.ActionDissemination;
 
 /**
  * Lists whom the policy requires to be notified of an action plan. These are the notification

@@ -2,11 +2,11 @@ package org.candour.web.calendar;
 
 import java.util.Comparator;
 import java.util.List;
-import org.candour.casework.closure.ClosureView;
-import org.candour.casework.request.Caller;
-import org.candour.engine.closure.Closure;
-import org.candour.journal.EntryMetadata;
-import org.candour.time.LondonTime;
+import org.candour.application.calendar.ClosureView;
+import org.candour.application.request.Caller;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.calendar.Closure;
 
 /**
  * View model of a partnership's non-working days.

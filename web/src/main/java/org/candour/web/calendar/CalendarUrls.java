@@ -1,13 +1,13 @@
 package org.candour.web.calendar;
 
 import java.time.LocalDate;
-import org.candour.casework.closure.ClosureView;
-import org.candour.casework.request.Caller;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.Urls;
+import org.candour.application.calendar.ClosureView;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
 
 /** URLs, page layouts and date formatting for the closed-day pages. */
 final class CalendarUrls {

@@ -13,23 +13,23 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.casework.Casework;
-import org.candour.casework.closure.ClosureImpact;
-import org.candour.casework.request.Caller;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.rule.Reason;
+import org.candour.application.Casework;
+import org.candour.application.calendar.ClosureImpact;
+import org.candour.application.request.Caller;
+import org.candour.domain.rule.Reason;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.HasPreview;
+import org.candour.web.common.Link;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.FormStage;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.look.HasPreview;
 import org.candour.web.meetings.AffectedMeetings;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 
 /** Closes a day or a period, after a preview of the deadlines that would move. */
 @Path("p/{partnership}/calendar/close")

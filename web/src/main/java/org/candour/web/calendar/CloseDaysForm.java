@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.casework.closure.ClosureImpact;
-import org.candour.casework.command.Command;
-import org.candour.casework.request.Caller;
-import org.candour.rule.Reason;
+import org.candour.application.calendar.ClosureImpact;
+import org.candour.application.command.Command;
+import org.candour.application.request.Caller;
+import org.candour.domain.rule.Reason;
+import org.candour.web.common.Link;
 import org.candour.web.form.DateInput;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Parts;
-import org.candour.web.shared.Link;
 
 /** The submitted day or period to close. Without a last day it covers a single day. */
 record CloseDaysForm(Caller caller, FormData said) {

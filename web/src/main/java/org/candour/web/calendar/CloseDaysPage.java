@@ -1,10 +1,10 @@
 package org.candour.web.calendar;
 
 import java.util.List;
+import org.candour.web.common.Link;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FormData.HiddenField;
 import org.candour.web.form.Question.Parts;
-import org.candour.web.shared.Link;
 
 /**
  * View model of the form that closes a day or a period, and of its preview.

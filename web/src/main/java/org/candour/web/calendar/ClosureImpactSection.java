@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.candour.casework.closure.ClosureImpact;
-import org.candour.casework.request.Caller;
-import org.candour.engine.closure.MovedDate;
-import org.candour.engine.closure.MovedDate.Change;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Urls;
+import org.candour.application.calendar.ClosureImpact;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.calendar.MovedDate;
+import org.candour.engine.calendar.MovedDate.Change;
+import org.candour.web.common.Urls;
 
 /**
  * The deadlines that a closure would move, most important first. Statutory limits are grouped

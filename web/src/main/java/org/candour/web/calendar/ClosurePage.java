@@ -2,12 +2,12 @@ package org.candour.web.calendar;
 
 import java.util.List;
 import java.util.UUID;
-import org.candour.casework.closure.ClosureImpact;
-import org.candour.casework.closure.ClosureView;
-import org.candour.casework.request.Caller;
-import org.candour.engine.closure.Closure;
-import org.candour.journal.EntryMetadata;
-import org.candour.time.LondonTime;
+import org.candour.application.calendar.ClosureImpact;
+import org.candour.application.calendar.ClosureView;
+import org.candour.application.request.Caller;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.calendar.Closure;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;

@@ -3,11 +3,11 @@ package org.candour.web.cases;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.candour.engine.progress.StepStatus;
-import org.candour.framework.Framework;
-import org.candour.pathway.Step;
-import org.candour.web.shared.Badge;
-import org.candour.wording.FrameworkNames;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.web.common.Badge;
 
 /**
  * A table of the answer from each agency that was asked, including those that have not answered.

@@ -1,9 +1,9 @@
 package org.candour.web.cases;
 
 import java.util.List;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
-import org.candour.web.shared.ReasonView;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.web.common.ReasonView;
 
 /** A step that cannot start yet, with all the reasons. */
 public record BlockedStepView(String name, String owner, List<ReasonView> reasons) {

@@ -12,12 +12,12 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.ListRows;
-import org.candour.casework.store.ReadKind;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.ListRows;
+import org.candour.application.store.ReadKind;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 
 /** Shows a case's access log to the business unit and the scrutineer. */
 @Path("p/{partnership}/cases/{reference}/readings")

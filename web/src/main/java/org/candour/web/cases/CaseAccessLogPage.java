@@ -1,10 +1,10 @@
 package org.candour.web.cases;
 
 import java.util.List;
-import org.candour.casework.request.ListRows;
-import org.candour.time.AtInstant;
-import org.candour.web.shared.Pager;
-import org.candour.web.shared.Urls;
+import org.candour.application.request.ListRows;
+import org.candour.domain.time.AtInstant;
+import org.candour.web.common.Pager;
+import org.candour.web.common.Urls;
 
 /** View model of a case's access log. */
 public record CaseAccessLogPage(CaseHeader head, List<Row> rows, Pager pager) {

@@ -12,15 +12,15 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.function.Function;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.CaseService;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.ReadKind;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.Caller;
+import org.candour.application.store.ReadKind;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** The pages of a case: its overview, steps, papers, facts, meetings and history. */

@@ -13,16 +13,16 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.Casework;
-import org.candour.casework.request.Caller;
-import org.candour.edge.Heavy;
-import org.candour.web.look.HasPreview;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageClock;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.Casework;
+import org.candour.application.request.Caller;
+import org.candour.http.Heavy;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.HasPreview;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and searches cases. */

@@ -4,15 +4,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.casework.request.Caller;
-import org.candour.casework.request.ListRows;
-import org.candour.casework.search.SearchResults;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Badge;
-import org.candour.web.shared.FormPager;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Pager;
-import org.candour.web.shared.Urls;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
+import org.candour.application.search.SearchResults;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Badge;
+import org.candour.web.common.FormPager;
+import org.candour.web.common.Link;
+import org.candour.web.common.Pager;
+import org.candour.web.common.Urls;
 
 /**
  * The list of cases as its page shows it.

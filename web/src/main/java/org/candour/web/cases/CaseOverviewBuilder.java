@@ -6,16 +6,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.pathway.Owner;
-import org.candour.pathway.ReviewType;
-import org.candour.rule.Sentence;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Urls;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
 
 /** Builds the case overview: what the user needs first, with links to the rest. */
 record CaseOverviewBuilder(CaseView view, CasePageFactory pages, CaseHeader head) {

@@ -2,7 +2,7 @@ package org.candour.web.cases;
 
 import java.util.List;
 import java.util.function.Predicate;
-import org.candour.web.shared.Link;
+import org.candour.web.common.Link;
 
 /**
  * View model of the case overview: the subject, the deadline, the user's tasks, outstanding

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.Caller;
-import org.candour.engine.progress.Assessment;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.tenancy.PersonId;
-import org.candour.web.shared.ReasonView;
-import org.candour.web.shared.Urls;
-import org.candour.wording.CaseEntryFormatter;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.Caller;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.text.CaseEntryFormatter;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
 
 /** Builds the view models of a case's steps and history. */
 record CasePageFactory(CaseView view) {

@@ -1,13 +1,13 @@
 package org.candour.web.cases;
 
 import java.util.Set;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.Caller;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.journal.JournalEvent.Corrected;
-import org.candour.web.shared.Urls;
-import org.candour.wording.CorrectedEntry;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.Caller;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.engine.text.CorrectedEntry;
+import org.candour.web.common.Urls;
 
 /** Determines who may correct a journal entry, and the URL for doing so. */
 public record CorrectableEntry(CaseView view, JournalEntry entry) {

@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.rule.Sentence;
-import org.candour.time.DeadlineCalculation;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Badge;
-import org.candour.web.shared.ReasonView;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.web.common.Badge;
+import org.candour.web.common.ReasonView;
 
 /**
  * A deadline and how it was calculated.

@@ -1,10 +1,10 @@
 package org.candour.web.cases;
 
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.Caller;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEntry;
-import org.candour.web.shared.Urls;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.web.common.Urls;
 import org.jspecify.annotations.Nullable;
 
 /** Determines which values of a journal entry can be erased, and by whom. */

@@ -11,10 +11,10 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.casework.record.CaseExportService;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.web.shared.PageCallerResolver;
+import org.candour.application.audittrail.CaseExportService;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.PageCallerResolver;
 
 /**
  * Downloads a case export or the proof of one decision. It renders no page, so it is not an MVC

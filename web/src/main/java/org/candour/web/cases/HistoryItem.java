@@ -1,10 +1,10 @@
 package org.candour.web.cases;
 
 import java.util.List;
-import org.candour.journal.EntryBasis;
-import org.candour.journal.EntryFlag;
-import org.candour.wording.FormattedAnswer;
-import org.candour.wording.FormattedEntry;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.engine.text.FormattedAnswer;
+import org.candour.engine.text.FormattedEntry;
 
 /**
  * View model of one journal entry.

@@ -1,7 +1,7 @@
 package org.candour.web.cases;
 
 import java.util.List;
-import org.candour.web.shared.ReasonView;
+import org.candour.web.common.ReasonView;
 
 /**
  * View model of a case's full history, newest first.

@@ -1,8 +1,8 @@
 package org.candour.web.cases;
 
 import java.util.List;
-import org.candour.casework.cases.CaseView;
-import org.candour.form.Field;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.form.Field;
 import org.candour.web.form.AnswerLine;
 
 /**

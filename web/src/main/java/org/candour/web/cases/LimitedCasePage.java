@@ -4,20 +4,20 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.Caller;
-import org.candour.engine.actions.ActionStatus;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.ReviewOpened;
-import org.candour.journal.JournalEvent.StepDone;
-import org.candour.pathway.Step;
-import org.candour.time.LondonTime;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.Caller;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
 import org.candour.web.form.AnswerLine;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Urls;
 
 /**
  * The case page for a person who reads no review in full, such as an agency contact: who the case

@@ -3,8 +3,8 @@ package org.candour.web.cases;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import org.candour.casework.cases.CaseView;
-import org.candour.web.shared.Urls;
+import org.candour.application.cases.CaseView;
+import org.candour.web.common.Urls;
 
 /**
  * A meeting that has a case on its agenda.

@@ -3,10 +3,10 @@ package org.candour.web.cases;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.time.EventTime;
-import org.candour.web.shared.Badge;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.web.common.Badge;
 
 /** A deadline on the timeline, with its start date and the date on which it was met, if any. */
 record Milestone(

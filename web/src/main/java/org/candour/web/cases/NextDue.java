@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.pathway.Step;
-import org.candour.web.shared.Badge;
-import org.candour.web.shared.ReasonView;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.web.common.Badge;
+import org.candour.web.common.ReasonView;
 
 /**
  * An upcoming deadline of a case: its date, who is responsible, the rule and where to act.

@@ -10,13 +10,13 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.PaperView;
-import org.candour.casework.request.Caller;
-import org.candour.edge.Heavy;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.Casework;
+import org.candour.application.cases.PaperView;
+import org.candour.application.request.Caller;
+import org.candour.http.Heavy;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 
 /** Shows a review's paper, compiled from the answers given. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/papers/{paper}")

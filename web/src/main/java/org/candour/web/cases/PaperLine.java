@@ -1,9 +1,9 @@
 package org.candour.web.cases;
 
 import org.candour.engine.access.PaperStatus;
-import org.candour.web.shared.Badge;
-import org.candour.web.shared.ReasonView;
-import org.candour.web.shared.Urls;
+import org.candour.web.common.Badge;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
 
 /**
  * Summary of a review's paper on a case page.

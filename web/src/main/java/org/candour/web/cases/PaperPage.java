@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.cases.PaperView;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.PaperView;
+import org.candour.domain.pathway.Paper;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
-import org.candour.pathway.Paper;
+import org.candour.engine.text.FrameworkNames;
 import org.candour.web.form.AnswerLine;
-import org.candour.wording.FrameworkNames;
 
 /**
  * View model of a paper.

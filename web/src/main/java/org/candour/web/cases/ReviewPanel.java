@@ -4,17 +4,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.ReviewEnding;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.journal.JournalEvent.GoesByVersion;
-import org.candour.pathway.Owner;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.ReasonView;
-import org.candour.web.shared.Urls;
-import org.candour.wording.FrameworkNames;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.JournalEvent.GoesByVersion;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewEnding;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
 
 /**
  * One review of a case as its page shows it.

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.candour.rule.Sentence;
-import org.candour.web.shared.ReasonView;
+import org.candour.domain.rule.Sentence;
+import org.candour.web.common.ReasonView;
 
 /**
  * View model of all steps of a case, by review, with their prerequisites and outcomes.

@@ -2,10 +2,10 @@ package org.candour.web.cases;
 
 import java.util.List;
 import java.util.Locale;
-import org.candour.criteria.Answer;
-import org.candour.criteria.Finding;
-import org.candour.engine.progress.ReviewStatus.TestReport;
-import org.candour.pathway.WeightedCriterion.Strength;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.pathway.WeightedCriterion.Strength;
+import org.candour.engine.assessment.ReviewStatus.TestReport;
 
 /**
  * View model of a review type's test and its sub-conditions. The result is informative and decides

@@ -25,7 +25,7 @@ public record TimelineBar(
     LocalDate due = m.due().orElse(today);
     LocalDate from = m.opens().or(m::from).orElse(due);
     LocalDate to =
-        m.met().orElse(m.badge().look() == org.candour.web.shared.Badge.Look.OVER ? today : due);
+        m.met().orElse(m.badge().look() == org.candour.web.common.Badge.Look.OVER ? today : due);
     LocalDate begin = from.isAfter(to) ? to : from;
     List<Label> name = lines(m.name(), top + 16);
     int x = scale.x(begin);

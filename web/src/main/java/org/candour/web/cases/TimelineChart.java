@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.time.LondonTime;
-import org.candour.time.WorkingCalendar;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
 
 /**
  * The geometry of the timeline chart, in SVG view box units.

@@ -9,11 +9,11 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.ReadKind;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.Caller;
+import org.candour.application.store.ReadKind;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 
 /** Shows a case's deadlines as a chart and as a table. */
 @Path("p/{partnership}/cases/{reference}/timeline")

@@ -5,11 +5,11 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.time.LondonTime;
-import org.candour.time.WorkingCalendar;
-import org.candour.web.shared.Badge;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.web.common.Badge;
 
 /** View model of a case's deadlines, as a chart and as a table. */
 public record TimelinePage(

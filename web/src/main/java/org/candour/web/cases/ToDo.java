@@ -1,6 +1,6 @@
 package org.candour.web.cases;
 
-import org.candour.web.shared.Badge;
+import org.candour.web.common.Badge;
 
 /** A task that the user can do now. */
 public record ToDo(String name, String href, String hint, Badge badge) {}

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.cases.CaseView.MeetingLink;
-import org.candour.engine.progress.Offer;
-import org.candour.engine.progress.Offer.Act;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.pathway.Owner;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Badge;
-import org.candour.web.shared.Urls;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseView.MeetingLink;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.Offer.Act;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.web.common.Badge;
+import org.candour.web.common.Urls;
 
 /**
  * Builds the list of tasks that the user can do now in a review, each with its URL.

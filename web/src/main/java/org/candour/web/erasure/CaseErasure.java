@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.Caller;
-import org.candour.criteria.Value;
-import org.candour.journal.AttachedFile;
-import org.candour.journal.JournalEntry;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.EntryErasurePolicy;
+import org.candour.web.common.Urls;
 import org.candour.web.erasure.ErasureForm.Answer;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.Urls;
 
 /** Determines which answers of a case can be erased, and builds the erasure form. */
 record CaseErasure(CaseView view, Caller caller) {

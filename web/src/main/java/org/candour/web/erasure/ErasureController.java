@@ -13,20 +13,20 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.erasure.ErasureScope;
-import org.candour.edge.MaxBodySize;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.erasure.ErasureScope;
+import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.HasPreview;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.erasure.ErasureForm.NextPage;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.look.HasPreview;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.FormBodyFilter;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 
 /**
  * Permanently erases answers of one case entry, after the user has chosen them, given a reason and

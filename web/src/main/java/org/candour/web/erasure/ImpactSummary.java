@@ -2,8 +2,8 @@ package org.candour.web.erasure;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.casework.erasure.ErasureImpact;
-import org.candour.casework.journal.Redactor;
+import org.candour.application.erasure.ErasureImpact;
+import org.candour.application.journal.Redactor;
 
 /** Describes the side effects of an erasure for its confirmation page, one sentence for each. */
 public record ImpactSummary(List<String> lost, List<String> kept) {

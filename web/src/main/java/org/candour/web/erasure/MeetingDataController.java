@@ -12,14 +12,14 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.Casework;
-import org.candour.casework.erasure.ErasureScope;
-import org.candour.edge.MaxBodySize;
+import org.candour.application.Casework;
+import org.candour.application.erasure.ErasureScope;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.HasPreview;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.FormData;
-import org.candour.web.look.HasPreview;
-import org.candour.web.shared.FormBodyFilter;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Erases stored data of a meeting. For the business unit only. */

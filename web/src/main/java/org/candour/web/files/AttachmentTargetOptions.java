@@ -5,17 +5,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.casework.actions.ActionView;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.files.AttachmentTarget;
-import org.candour.casework.files.FileView;
-import org.candour.casework.files.FilesView;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.journal.ReviewStepKey;
-import org.candour.pathway.Paper;
-import org.candour.wording.FrameworkNames;
+import org.candour.application.actions.ActionView;
+import org.candour.application.cases.CaseView;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileView;
+import org.candour.application.files.FilesView;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Paper;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.text.FrameworkNames;
 
 /**
  * Lists and encodes what a case's file can be attached to. The form value is empty for the whole

@@ -15,10 +15,10 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.IOException;
 import java.io.InputStream;
-import org.candour.casework.files.AttachmentService;
-import org.candour.casework.files.AttachmentTarget;
-import org.candour.edge.FileDownloadResponse;
-import org.candour.web.shared.PageCallerResolver;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.http.FileDownloadResponse;
+import org.candour.web.common.PageCallerResolver;
 import org.jspecify.annotations.Nullable;
 
 /**

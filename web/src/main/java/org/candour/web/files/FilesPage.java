@@ -3,14 +3,14 @@ package org.candour.web.files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.candour.casework.files.FileSize;
-import org.candour.casework.files.FileView;
-import org.candour.casework.files.FilesView;
-import org.candour.time.LondonTime;
+import org.candour.application.files.FileSize;
+import org.candour.application.files.FileView;
+import org.candour.application.files.FilesView;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.shared.Urls;
 
 /**
  * View model of the files of a case or a meeting, with the upload form.

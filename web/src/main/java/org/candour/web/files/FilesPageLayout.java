@@ -1,13 +1,13 @@
 package org.candour.web.files;
 
 import java.util.List;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.files.FilesView;
-import org.candour.casework.meetings.MeetingView;
+import org.candour.application.cases.CaseView;
+import org.candour.application.files.FilesView;
+import org.candour.application.meetings.MeetingView;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
 import org.candour.web.meetings.MeetingPage;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.Urls;
 
 /** The layout and URLs of the files page, below either a case or a meeting. */
 record FilesPageLayout(

@@ -12,12 +12,12 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.files.AttachmentService;
-import org.candour.casework.files.AttachmentTarget;
-import org.candour.casework.files.FilesView;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FilesView;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the files of a meeting. */

@@ -2,8 +2,8 @@ package org.candour.web.form;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 
 /** A question and its answer, formatted for display. */
 public record AnswerLine(String label, String answer) {

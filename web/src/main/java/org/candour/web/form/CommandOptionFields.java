@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.candour.casework.command.CommandOptions;
-import org.candour.form.FieldKind;
-import org.candour.form.TextInput;
-import org.candour.journal.EntryBasis;
-import org.candour.rule.Reason;
+import org.candour.application.command.CommandOptions;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.rule.Reason;
 
 /**
  * The form fields common to commands: whether the act is done now or reported afterwards, any

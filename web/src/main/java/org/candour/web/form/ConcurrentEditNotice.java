@@ -4,12 +4,12 @@ import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.cases.CaseView;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.ReviewStepKey;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
 
 /**
  * The notice shown when a form is submitted for a step that was completed in the meantime. It says

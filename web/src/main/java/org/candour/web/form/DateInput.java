@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.time.AtInstant;
-import org.candour.time.EventTime;
-import org.candour.time.LondonTime;
-import org.candour.time.OnDate;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
 
 /**
  * A date parsed from day, month and year fields, with an optional time. Dates and times are London

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.criteria.Facts;
-import org.candour.criteria.Value;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.DateOrderConstraint;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
 import org.candour.engine.cases.FactDateOrderValidator;
-import org.candour.form.DateOrderConstraint;
-import org.candour.form.Field;
-import org.candour.framework.Framework;
 
 /**
  * Warns about dates in an implausible order, such as a death before the birth. The warning is shown

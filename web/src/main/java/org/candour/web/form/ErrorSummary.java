@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.candour.web.shared.ReasonView;
+import org.candour.web.common.ReasonView;
 
 /**
  * The error summary at the top of a form page. A rule that concerns several fields is stated once,

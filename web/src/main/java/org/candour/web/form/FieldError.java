@@ -1,9 +1,9 @@
 package org.candour.web.form;
 
 import java.util.List;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
-import org.candour.web.shared.ReasonView;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.web.common.ReasonView;
 
 /**
  * One line of an error summary.

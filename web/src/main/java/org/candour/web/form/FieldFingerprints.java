@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.proof.ByteString;
 
 /**

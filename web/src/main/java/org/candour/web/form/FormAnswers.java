@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.form.PathwayQuestion;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
 
 /** A form's parsed answers to a list of fields, with any errors, in framework order. */
 public record FormAnswers(Map<String, Value> values, List<FieldError> wrong) {
@@ -44,7 +44,7 @@ public record FormAnswers(Map<String, Value> values, List<FieldError> wrong) {
     return new FormAnswers(read.values(), wrong);
   }
 
-  private static Consumer<org.candour.rule.Reason> put(List<FieldError> wrong, String name) {
+  private static Consumer<org.candour.domain.rule.Reason> put(List<FieldError> wrong, String name) {
     return reason -> wrong.add(FieldError.of(reason, name));
   }
 }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.edge.IdempotencyKey;
-import org.candour.form.TextInput;
-import org.candour.tenancy.PersonId;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.http.IdempotencyKey;
 
 /** The submitted fields of a form, as text. Absent and blank fields are treated alike. */
 public record FormData(MultivaluedMap<String, String> fields) {

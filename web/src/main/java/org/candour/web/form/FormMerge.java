@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 
 /**
  * A three-way merge of a form with the stored answers. Only the fields that the user edited are

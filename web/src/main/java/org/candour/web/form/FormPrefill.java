@@ -6,13 +6,13 @@ import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.form.GroupSubfield;
-import org.candour.time.AtInstant;
-import org.candour.time.EventTime;
-import org.candour.time.LondonTime;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
 
 /** Converts known values to form data, for prefilling a form. */
 public final class FormPrefill {

@@ -1,6 +1,6 @@
 package org.candour.web.form;
 
-import org.candour.casework.cases.CaseView;
+import org.candour.application.cases.CaseView;
 
 /** Finds who last recorded a fact of a case. */
 public record LastEditor(CaseView view) {

@@ -2,8 +2,8 @@ package org.candour.web.form;
 
 import java.util.List;
 import java.util.Set;
-import org.candour.engine.progress.Offer;
-import org.candour.web.shared.ReasonView;
+import org.candour.engine.assessment.Offer;
+import org.candour.web.common.ReasonView;
 
 /**
  * An option with any reasons why it is refused. A refused option is shown greyed out, never hidden.

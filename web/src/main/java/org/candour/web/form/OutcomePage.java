@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.candour.casework.command.Outcome;
-import org.candour.rule.Reason;
+import org.candour.application.command.Outcome;
+import org.candour.domain.rule.Reason;
 
 /**
  * Maps a command's outcome to a response. If the command failed, the form is shown again with the

@@ -2,9 +2,9 @@ package org.candour.web.form;
 
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 
 /**
  * The result of parsing one form field.

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.rule.Rule;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.rule.Rule;
 
 /**
  * View model of a framework question, with the answer entered so far.

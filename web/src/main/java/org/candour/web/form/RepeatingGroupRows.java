@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.form.GroupSubfield;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.GroupSubfield;
 
 /**
  * The rows of a repeating group in a form. The page has a fixed number of slots, and empty ones are

@@ -11,11 +11,11 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.Casework;
-import org.candour.casework.letters.LetterKind;
-import org.candour.edge.Heavy;
-import org.candour.edge.LetterDownloadResponse;
-import org.candour.web.shared.PageCallerResolver;
+import org.candour.application.Casework;
+import org.candour.application.letters.LetterKind;
+import org.candour.http.Heavy;
+import org.candour.http.LetterDownloadResponse;
+import org.candour.web.common.PageCallerResolver;
 
 /** Downloads a letter as a Word document. It renders no page, so it is not an MVC controller. */
 @Path(

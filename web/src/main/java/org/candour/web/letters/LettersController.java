@@ -9,11 +9,11 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.CaseView;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 
 /** Lists the letters that can be generated from a case. */
 @Path("p/{partnership}/cases/{reference}/letters")

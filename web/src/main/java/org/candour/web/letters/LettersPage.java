@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.candour.casework.letters.Addressee;
-import org.candour.casework.letters.LetterKind;
-import org.candour.casework.letters.LettersView;
+import org.candour.application.letters.Addressee;
+import org.candour.application.letters.LetterKind;
+import org.candour.application.letters.LettersView;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Urls;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
 
 /** View model of the possible letter recipients for each review of a case. */
 public record LettersPage(CaseHeader head, List<OfReview> reviews) {

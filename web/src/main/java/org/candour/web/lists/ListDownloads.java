@@ -11,13 +11,13 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.casework.Casework;
-import org.candour.casework.request.ListRows;
-import org.candour.casework.store.PageOfCases;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.edge.WorkbookDownload;
-import org.candour.web.shared.PageCallerResolver;
+import org.candour.application.Casework;
+import org.candour.application.request.ListRows;
+import org.candour.application.store.PageOfCases;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.http.WorkbookDownload;
+import org.candour.web.common.PageCallerResolver;
 
 /**
  * Downloads the case list and the deadline list as spreadsheets. It renders no page, so it is not

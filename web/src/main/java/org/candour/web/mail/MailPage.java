@@ -3,15 +3,15 @@ package org.candour.web.mail;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.casework.command.Command;
-import org.candour.casework.mail.MailView;
-import org.candour.casework.request.Caller;
-import org.candour.time.LondonTime;
+import org.candour.application.command.Command;
+import org.candour.application.mail.MailView;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Urls;
 
 /**
  * View model of the email page.

@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.function.BiPredicate;
-import org.candour.casework.request.Caller;
-import org.candour.casework.request.ListRows;
-import org.candour.web.shared.Link;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
+import org.candour.web.common.Link;
 
 /**
  * Finds the scheduled meetings that a change would affect, so that the user can consider them

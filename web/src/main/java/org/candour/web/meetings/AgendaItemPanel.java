@@ -2,22 +2,22 @@ package org.candour.web.meetings;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.Attendee;
-import org.candour.casework.meetings.MeetingView;
-import org.candour.casework.request.Caller;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.request.Caller;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.quorum.QuorumVerdict;
+import org.candour.domain.quorum.UncountedAttendee;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.framework.Constitution;
-import org.candour.quorum.QuorumVerdict;
-import org.candour.quorum.UncountedAttendee;
-import org.candour.rule.Enforcement;
-import org.candour.rule.Reason;
-import org.candour.rule.Rule;
-import org.candour.tenancy.PersonId;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.shared.ReasonView;
-import org.candour.web.shared.Urls;
 
 /**
  * One agenda item, with its quorum as text and as a seat diagram.

@@ -14,18 +14,18 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.meetings.MeetingView;
-import org.candour.casework.request.Caller;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.request.Caller;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 
 /** Withdraws an arrival recorded by mistake, after showing the decisions that depend on it. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/arrivals/{place: \\d{1,9}}/withdraw")

@@ -2,10 +2,10 @@ package org.candour.web.meetings;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.candour.body.Attendee;
-import org.candour.casework.meetings.MeetingView;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.tenancy.PersonId;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 

@@ -1,11 +1,11 @@
 package org.candour.web.meetings;
 
 import java.util.List;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.meetings.Challenge;
-import org.candour.casework.request.Caller;
-import org.candour.engine.progress.Offer.Act;
-import org.candour.time.LondonTime;
+import org.candour.application.cases.CaseView;
+import org.candour.application.meetings.Challenge;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Offer.Act;
 import org.candour.web.cases.CaseHeader;
 
 /**

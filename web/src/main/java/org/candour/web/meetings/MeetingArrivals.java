@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.casework.meetings.MeetingView;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.Arrived;
+import org.candour.domain.journal.JournalEvent.Corrected;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.Arrived;
-import org.candour.journal.JournalEvent.Corrected;
-import org.candour.web.shared.Urls;
+import org.candour.web.common.Urls;
 
 /** The arrivals recorded at a meeting, excluding withdrawn ones. */
 record MeetingArrivals(MeetingView view, String address) {

@@ -2,7 +2,7 @@ package org.candour.web.meetings;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.time.EventTime;
+import org.candour.domain.time.EventTime;
 import org.candour.web.form.FormData;
 
 /**

@@ -14,21 +14,21 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.CommandOptions;
-import org.candour.casework.request.Caller;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.request.Caller;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageClock;
-import org.candour.web.shared.PageResponses;
-import org.candour.web.shared.Urls;
 
 /** Lists the meetings of a partnership's bodies, and schedules new ones. */
 @Path("p/{partnership}/meetings")

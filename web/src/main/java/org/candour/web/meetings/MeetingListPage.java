@@ -3,11 +3,11 @@ package org.candour.web.meetings;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import org.candour.casework.request.Caller;
-import org.candour.casework.request.ListRows.MeetingRow;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows.MeetingRow;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
 import org.candour.web.meetings.bodies.BodyPage;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Urls;
 
 /**
  * View model of the meeting list.
@@ -39,7 +39,7 @@ public record MeetingListPage(
 
   /** Whether the meeting's day is over. */
   private static boolean past(MeetingRow meeting, Instant now) {
-    return !now.isBefore(org.candour.time.LondonTime.endOf(meeting.startsAt().day()));
+    return !now.isBefore(org.candour.domain.time.LondonTime.endOf(meeting.startsAt().day()));
   }
 
   private static Row row(MeetingRow m, String base) {

@@ -1,15 +1,15 @@
 package org.candour.web.meetings;
 
 import java.util.List;
-import org.candour.casework.meetings.MeetingView;
-import org.candour.casework.request.Caller;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.request.Caller;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.Question.Pick;
 import org.candour.web.meetings.bodies.BodyPage;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.Urls;
 
 /**
  * View model of a meeting.

@@ -1,13 +1,13 @@
 package org.candour.web.meetings;
 
 import java.util.List;
-import org.candour.body.Attendee;
-import org.candour.body.MeetingMode;
-import org.candour.body.Seat;
-import org.candour.casework.meetings.MeetingView;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.Seat;
+import org.candour.domain.quorum.QuorumRequirement;
+import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.quorum.QuorumRequirement;
-import org.candour.quorum.QuorumVerdict;
 
 /**
  * One box of the seat diagram: a quorum requirement or a seat of the body.

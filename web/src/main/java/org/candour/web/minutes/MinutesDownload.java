@@ -10,12 +10,12 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.minutes.MinutesPaper;
-import org.candour.edge.Heavy;
-import org.candour.edge.PaperDownload;
-import org.candour.printing.GeneratedPaper;
-import org.candour.web.shared.PageCallerResolver;
+import org.candour.application.Casework;
+import org.candour.application.minutes.MinutesPaper;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.http.Heavy;
+import org.candour.http.PaperDownload;
+import org.candour.web.common.PageCallerResolver;
 
 /** Downloads minutes as PDF or Word. It renders no page, so it is not an MVC controller. */
 @Path(

@@ -14,13 +14,18 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.erasure.ErasureScope;
-import org.candour.casework.minutes.MinutesPaper;
-import org.candour.casework.minutes.MinutesPart;
-import org.candour.casework.minutes.MinutesView;
-import org.candour.edge.MaxBodySize;
-import org.candour.time.LondonTime;
+import org.candour.application.Casework;
+import org.candour.application.erasure.ErasureScope;
+import org.candour.application.minutes.MinutesPaper;
+import org.candour.application.minutes.MinutesPart;
+import org.candour.application.minutes.MinutesView;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.HasPreview;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.erasure.ErasureForm;
 import org.candour.web.erasure.ErasureForm.Answer;
 import org.candour.web.erasure.ErasureForm.NextPage;
@@ -28,11 +33,6 @@ import org.candour.web.erasure.ErasureForm.Subject;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.look.HasPreview;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.FormBodyFilter;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 
 /**
  * Erases notes from minutes that have been sent. Text generated from the journal is erased at its

@@ -3,13 +3,16 @@ package org.candour.web.minutes;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.candour.casework.erasure.ErasureScope;
-import org.candour.casework.minutes.MinutesPaper;
-import org.candour.casework.minutes.MinutesPart;
-import org.candour.casework.minutes.MinutesView;
-import org.candour.casework.minutes.MinutesView.State;
-import org.candour.casework.request.Caller;
-import org.candour.printing.Passage;
+import org.candour.application.erasure.ErasureScope;
+import org.candour.application.minutes.MinutesPaper;
+import org.candour.application.minutes.MinutesPart;
+import org.candour.application.minutes.MinutesView;
+import org.candour.application.minutes.MinutesView.State;
+import org.candour.application.request.Caller;
+import org.candour.document.pdf.Passage;
+import org.candour.web.common.Link;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
 import org.candour.web.erasure.StoredDataForm;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
@@ -18,9 +21,6 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.packs.PackPage;
 import org.candour.web.packs.PackPage.Block;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.Urls;
 
 /**
  * Minutes as their page shows them.

@@ -15,18 +15,18 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.notes.PrivateNote;
-import org.candour.edge.MaxBodySize;
-import org.candour.time.LondonTime;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.notes.PrivateNote;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.FormBodyFilter;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Manages a user's private notes and tasks on a case, which no other user can see. */

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.notes.PrivateNote;
-import org.candour.time.LondonTime;
+import org.candour.application.cases.CaseView;
+import org.candour.application.notes.PrivateNote;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Badge;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
-import org.candour.web.shared.Badge;
-import org.candour.web.shared.Urls;
 
 /**
  * View model of a user's private notes and tasks on a case, with a form to add or edit one.

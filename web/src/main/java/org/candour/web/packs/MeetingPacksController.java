@@ -12,12 +12,12 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.packs.PackTarget;
-import org.candour.edge.Heavy;
-import org.candour.edge.MaxBodySize;
+import org.candour.application.packs.PackTarget;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.FormBodyFilter;
-import org.candour.web.shared.PageCallerResolver;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, creates and shows the packs of a meeting. */

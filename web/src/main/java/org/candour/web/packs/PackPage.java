@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.candour.casework.files.FileView;
-import org.candour.casework.packs.PackView;
-import org.candour.casework.packs.PackView.Part;
-import org.candour.casework.packs.PackView.Progress;
-import org.candour.casework.store.packs.PackCopyRow.State;
-import org.candour.casework.store.packs.PackFailure;
-import org.candour.printing.Booklet.Place;
-import org.candour.printing.Booklet.UnprintableReason;
-import org.candour.printing.Passage;
-import org.candour.web.shared.Urls;
+import org.candour.application.files.FileView;
+import org.candour.application.packs.PackView;
+import org.candour.application.packs.PackView.Part;
+import org.candour.application.packs.PackView.Progress;
+import org.candour.application.store.packs.PackCopyRow.State;
+import org.candour.application.store.packs.PackFailure;
+import org.candour.document.pdf.Booklet.Place;
+import org.candour.document.pdf.Booklet.UnprintableReason;
+import org.candour.document.pdf.Passage;
+import org.candour.web.common.Urls;
 
 /**
  * A pack as a page to read, with the page numbers of its file.

@@ -6,17 +6,17 @@ import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.casework.command.Outcome;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.packs.PackListView;
-import org.candour.casework.packs.PackService;
-import org.candour.casework.packs.PackTarget;
-import org.candour.casework.packs.PackView;
-import org.candour.rule.Reason;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.packs.PackListView;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackTarget;
+import org.candour.application.packs.PackView;
+import org.candour.domain.rule.Reason;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** The request handling shared by meeting packs and review packs. */

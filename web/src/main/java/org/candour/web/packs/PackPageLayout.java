@@ -1,14 +1,14 @@
 package org.candour.web.packs;
 
 import java.util.Optional;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.meetings.MeetingView;
-import org.candour.casework.packs.PackTarget;
-import org.candour.casework.request.Caller;
+import org.candour.application.cases.CaseView;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.packs.PackTarget;
+import org.candour.application.request.Caller;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
 import org.candour.web.meetings.MeetingPage;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.Urls;
 
 /**
  * The layout and URLs of the pack pages, below either a meeting or a case.

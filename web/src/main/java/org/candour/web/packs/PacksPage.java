@@ -1,10 +1,10 @@
 package org.candour.web.packs;
 
 import java.util.List;
-import org.candour.casework.packs.PackListView;
-import org.candour.rule.Reason;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.ReasonView;
+import org.candour.application.packs.PackListView;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.ReasonView;
 
 /**
  * View model of the packs of a meeting or a review, with the button to create one.

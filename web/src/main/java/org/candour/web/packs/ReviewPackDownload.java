@@ -9,10 +9,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.packs.PackService;
-import org.candour.casework.packs.PackTarget;
-import org.candour.edge.PackDownloadResponse;
-import org.candour.web.shared.PageCallerResolver;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackTarget;
+import org.candour.http.PackDownloadResponse;
+import org.candour.web.common.PageCallerResolver;
 
 /** Downloads a review's pack as a PDF. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/packs/{number: [0-9]{1,6}}/pdf")

@@ -2,12 +2,12 @@ package org.candour.web.people;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.WorkEmailValidator;
-import org.candour.time.LondonTime;
-import org.candour.wording.AccountRequestWords;
+import org.candour.engine.text.AccountRequestWords;
 
 /**
  * A waiting account beside the invitation that it used, for the business unit to compare.

@@ -4,8 +4,8 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.Path;
 import java.util.Optional;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
 import org.candour.web.form.FormData;
 
 /** Appoints a person who is already known to the partnership. */

@@ -2,14 +2,14 @@ package org.candour.web.people;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.appointment.Appointment;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
-import org.candour.wording.FrameworkNames;
+import org.candour.engine.text.FrameworkNames;
 
 /** Formats appointments and classifies them as current, future or past. */
 record AppointmentFormatter(PeopleView view) {

@@ -3,16 +3,16 @@ package org.candour.web.people;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.Body;
-import org.candour.body.Post;
-import org.candour.body.Seat;
-import org.candour.body.appointment.Deputises;
-import org.candour.body.appointment.Holding;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.body.appointment.HoldsSeat;
-import org.candour.body.appointment.WorksFor;
-import org.candour.criteria.SearchNormaliser;
-import org.candour.framework.Framework;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Post;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.SearchNormaliser;
+import org.candour.domain.framework.Framework;
 import org.candour.web.form.Question.Pick;
 
 /**

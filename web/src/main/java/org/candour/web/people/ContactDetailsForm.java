@@ -5,23 +5,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.appointment.Appointment;
-import org.candour.body.appointment.CoverPeriod;
-import org.candour.casework.command.Command;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
+import org.candour.application.command.Command;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.ContactDetails;
-import org.candour.journal.JournalEvent.HowToReach;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.engine.text.NameComparator;
 import org.candour.web.form.DateInput;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
-import org.candour.wording.NameComparator;
 
 /** The form for a person's telephone number and who covers for them. */
 record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormData said) {

@@ -14,21 +14,21 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
-import org.candour.edge.MaxBodySize;
+import org.candour.application.Casework;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.HasPreview;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.FormStage;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.look.HasPreview;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.FormBodyFilter;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
-import org.candour.web.shared.Urls;
 
 /** Ends an appointment, immediately or on a given date. */
 @Path("p/{partnership}/people/end/{appointment: [0-9a-z]{1,26}}")

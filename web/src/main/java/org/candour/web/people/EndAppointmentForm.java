@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.casework.command.Command;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
+import org.candour.application.command.Command;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded.Because;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
-import org.candour.form.FieldKind;
-import org.candour.form.TextInput;
-import org.candour.journal.JournalEvent.AppointmentEnded.Because;
-import org.candour.rule.Reason;
-import org.candour.time.LondonTime;
+import org.candour.engine.text.PartnershipEntryFormatter;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.DateInput;
 import org.candour.web.form.ErrorSummary;
@@ -23,7 +24,6 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
-import org.candour.wording.PartnershipEntryFormatter;
 
 /** The form that ends an appointment. */
 record EndAppointmentForm(AppointmentStatus held, PeopleView view, Caller caller, FormData said) {

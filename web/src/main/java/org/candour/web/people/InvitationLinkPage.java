@@ -1,9 +1,9 @@
 package org.candour.web.people;
 
 import jakarta.servlet.http.HttpServletRequest;
-import org.candour.casework.secret.IssuedInvitationLink;
-import org.candour.edge.PublicUrl;
-import org.candour.time.LondonTime;
+import org.candour.application.crypto.IssuedInvitationLink;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.PublicUrl;
 
 /**
  * An invitation link for the inviter to pass on. It is shown only in the response to the form that

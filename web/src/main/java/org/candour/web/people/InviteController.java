@@ -7,9 +7,9 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
-import org.candour.time.LondonTime;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.form.FormData;
 
 /** Invites a new person, with the appointment that they will hold once they accept. */

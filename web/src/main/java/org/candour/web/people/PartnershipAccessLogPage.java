@@ -1,12 +1,12 @@
 package org.candour.web.people;
 
 import java.util.List;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
-import org.candour.casework.request.ListRows;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
 import org.candour.web.cases.CaseAccessLogPage;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Pager;
+import org.candour.web.common.Link;
+import org.candour.web.common.Pager;
 
 /** View model of the access log for partnership data outside any case. */
 public record PartnershipAccessLogPage(

@@ -14,18 +14,18 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
-import org.candour.tenancy.PersonId;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 import org.eclipse.microprofile.config.Config;
 
 /**

@@ -16,18 +16,18 @@ import jakarta.ws.rs.core.UriInfo;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.record.PeopleHistory;
-import org.candour.casework.request.Caller;
-import org.candour.casework.request.ListRows;
-import org.candour.tenancy.PersonId;
+import org.candour.application.Casework;
+import org.candour.application.audittrail.PeopleHistory;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.DateInput;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a partnership's people, the seats of its bodies, and its own journal. */

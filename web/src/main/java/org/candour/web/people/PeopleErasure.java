@@ -3,20 +3,20 @@ package org.candour.web.people;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.record.PeopleHistory;
-import org.candour.casework.request.Caller;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.AccountConfirmationRequested;
-import org.candour.journal.JournalEvent.HowToReach;
-import org.candour.journal.JournalEvent.PersonNamed;
-import org.candour.rule.Sentence;
-import org.candour.tenancy.PersonId;
+import org.candour.application.audittrail.PeopleHistory;
+import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.AccountConfirmationRequested;
+import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.journal.JournalEvent.PersonNamed;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.text.PartnershipEntryFormatter;
 import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.erasure.ErasureForm;
 import org.candour.web.erasure.ErasureForm.Answer;
 import org.candour.web.form.FormData;
-import org.candour.wording.PartnershipEntryFormatter;
 
 /** Determines what can be erased from a partnership's journal: names, declarations and reasons. */
 record PeopleErasure(PeopleHistory history, Caller caller) {

@@ -2,16 +2,16 @@ package org.candour.web.people;
 
 import java.util.Comparator;
 import java.util.List;
-import org.candour.casework.record.PeopleHistory;
-import org.candour.casework.request.Caller;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.Appointed;
-import org.candour.journal.JournalEvent.AppointmentEnded;
+import org.candour.application.audittrail.PeopleHistory;
+import org.candour.application.request.Caller;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.Appointed;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.engine.text.FormattedEntry;
+import org.candour.engine.text.PartnershipEntryFormatter;
 import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.cases.HistoryItem;
-import org.candour.web.shared.Link;
-import org.candour.wording.FormattedEntry;
-import org.candour.wording.PartnershipEntryFormatter;
+import org.candour.web.common.Link;
 
 /** View model of a partnership's journal, newest first. */
 public record PeopleHistoryPage(List<Link> tabs, boolean chainHolds, List<HistoryItem> events) {

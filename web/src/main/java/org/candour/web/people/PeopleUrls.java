@@ -2,13 +2,13 @@ package org.candour.web.people;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
-import org.candour.tenancy.PersonId;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.Urls;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
 
 /** URLs and page layouts of the people pages. */
 final class PeopleUrls {

@@ -3,15 +3,15 @@ package org.candour.web.people;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.candour.body.appointment.CoverPeriod;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.ContactDetails;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
-import org.candour.wording.PartnershipEntryFormatter;
+import org.candour.engine.text.PartnershipEntryFormatter;
 
 /**
  * View model of one person and their past, current and future appointments.

@@ -6,23 +6,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.body.Body;
-import org.candour.body.Seat;
-import org.candour.body.appointment.Deputises;
-import org.candour.body.appointment.Holding;
-import org.candour.body.appointment.HoldsPost;
-import org.candour.body.appointment.HoldsSeat;
-import org.candour.casework.people.PeopleView;
-import org.candour.casework.request.Caller;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.time.LondonTime;
+import org.candour.web.common.Link;
+import org.candour.web.common.ReasonView;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Parts;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.ReasonView;
 
 /**
  * View model of every body's seats on a date: holders, deputies and vacancies.

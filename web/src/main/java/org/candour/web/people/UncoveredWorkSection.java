@@ -2,11 +2,11 @@ package org.candour.web.people;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.casework.request.Caller;
-import org.candour.casework.request.ListRows;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Badge;
-import org.candour.web.shared.Urls;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Badge;
+import org.candour.web.common.Urls;
 
 /**
  * The seats and due work that have no one to cover them, as shown on the people pages.

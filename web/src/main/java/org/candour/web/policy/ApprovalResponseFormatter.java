@@ -2,11 +2,11 @@ package org.candour.web.policy;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.PolicyApproved;
-import org.candour.journal.JournalEvent.PolicyReturned;
-import org.candour.time.LondonTime;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.PolicyApproved;
+import org.candour.domain.journal.JournalEvent.PolicyReturned;
+import org.candour.domain.time.LondonTime;
 
 /** Describes the responses to a version that was sent for approval: who responded, when and why. */
 public final class ApprovalResponseFormatter {

@@ -6,20 +6,20 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.function.Function;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.Outcome;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.Caller;
-import org.candour.rule.Reason;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.Caller;
+import org.candour.domain.rule.Reason;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.PageResponses;
-import org.candour.web.shared.Urls;
 
 /** Undoes a change to the draft, asking first if the same sections have been changed since. */
 @ApplicationScoped

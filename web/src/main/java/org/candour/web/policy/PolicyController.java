@@ -14,23 +14,23 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.candour.casework.Casework;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.StoredFramework;
+import org.candour.application.Casework;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.Caller;
+import org.candour.application.store.StoredFramework;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.time.LondonTime;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.candour.web.policy.PolicyPage.WarningView;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
-import org.candour.web.shared.Urls;
 
 /** Shows the policy in force today in plain language. */
 @Path("p/{partnership}/policy")

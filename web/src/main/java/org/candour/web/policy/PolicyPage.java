@@ -5,22 +5,22 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
-import org.candour.config.plain.Glossary;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyChapter;
-import org.candour.config.plain.PolicyClause;
-import org.candour.config.plain.PolicyStatement;
-import org.candour.framework.Framework;
-import org.candour.rule.Rule;
-import org.candour.rule.RuleDescription;
-import org.candour.rule.Sentence;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.RuleLink;
-import org.candour.web.shared.Urls;
+import org.candour.config.prose.Glossary;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChapter;
+import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyStatement;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
+import org.candour.web.common.RuleLink;
+import org.candour.web.common.Urls;
 
 /**
  * A policy in plain words as a page.

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.PolicyTextService;
-import org.candour.casework.store.policy.PolicyText;
-import org.candour.casework.store.policy.RevisionRow;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.application.store.policy.RevisionRow;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.published.DraftPolicies;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 
 /**
  * View model that explains why a change to the draft was not undone, and what can be done instead.

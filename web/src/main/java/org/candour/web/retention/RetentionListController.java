@@ -11,14 +11,14 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.Casework;
-import org.candour.casework.request.Caller;
-import org.candour.casework.retention.RetentionView;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.Casework;
+import org.candour.application.request.Caller;
+import org.candour.application.retention.RetentionView;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,14 +3,14 @@ package org.candour.web.retention;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.erasure.ErasureScope;
-import org.candour.casework.request.Caller;
-import org.candour.casework.retention.RetainedRecordId;
-import org.candour.casework.retention.RetentionView;
-import org.candour.time.LondonTime;
+import org.candour.application.erasure.ErasureScope;
+import org.candour.application.request.Caller;
+import org.candour.application.retention.RetainedRecordId;
+import org.candour.application.retention.RetentionView;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
 import org.candour.web.erasure.StoredDataForm;
-import org.candour.web.shared.ReasonView;
-import org.candour.web.shared.Urls;
 
 /**
  * View model of the records past their retention period and those on hold.

@@ -2,16 +2,16 @@ package org.candour.web.retention;
 
 import java.util.List;
 import java.util.UUID;
-import org.candour.casework.erasure.ErasureScope;
-import org.candour.casework.request.Caller;
-import org.candour.casework.retention.RetainedRecordId;
-import org.candour.casework.retention.RetentionView;
+import org.candour.application.erasure.ErasureScope;
+import org.candour.application.request.Caller;
+import org.candour.application.retention.RetainedRecordId;
+import org.candour.application.retention.RetentionView;
+import org.candour.web.common.Link;
+import org.candour.web.common.ReasonView;
 import org.candour.web.erasure.ImpactSummary;
 import org.candour.web.erasure.StoredDataForm;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.ReasonView;
 
 /**
  * How long one record is kept, with its hold and its erasure.

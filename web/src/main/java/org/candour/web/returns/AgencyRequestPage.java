@@ -6,17 +6,17 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.access.AccessView.AgencyRepresentatives;
-import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepStatus;
+import org.candour.application.access.AccessView.AgencyRepresentatives;
+import org.candour.application.cases.CaseView;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.shared.Urls;
 
 /**
  * View model of the page on which the business unit asks agencies and tracks their answers.

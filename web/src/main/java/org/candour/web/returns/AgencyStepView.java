@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.access.AccessView.AgencyRepresentatives;
-import org.candour.casework.access.AccessView.Representative;
-import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.engine.progress.StepStatus.State;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.AgenciesAsked;
-import org.candour.pathway.Owner;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Badge;
-import org.candour.wording.FrameworkNames;
+import org.candour.application.access.AccessView.AgencyRepresentatives;
+import org.candour.application.access.AccessView.Representative;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.AgenciesAsked;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.web.common.Badge;
 
 /**
  * A step that agencies answer, with each agency's status.

@@ -11,15 +11,15 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Map;
-import org.candour.casework.Casework;
-import org.candour.casework.returns.ReturnLocator;
-import org.candour.casework.returns.ReturnView;
-import org.candour.criteria.Value;
-import org.candour.edge.Heavy;
-import org.candour.edge.WorkbookDownload;
-import org.candour.form.Field;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.Casework;
+import org.candour.application.returns.ReturnLocator;
+import org.candour.application.returns.ReturnView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.http.Heavy;
+import org.candour.http.WorkbookDownload;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 import org.candour.web.sheet.ChronologyWorkbookTemplate;
 
 /**

@@ -15,21 +15,21 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.returns.ReturnLocator;
-import org.candour.casework.returns.ReturnView;
-import org.candour.edge.Heavy;
-import org.candour.edge.MaxBodySize;
-import org.candour.time.LondonTime;
+import org.candour.application.Casework;
+import org.candour.application.returns.ReturnLocator;
+import org.candour.application.returns.ReturnView;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AcceptsFileUpload;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.UploadedFormFile;
 import org.candour.web.form.FieldError;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 import org.candour.web.sheet.ParsedChronology;
 import org.candour.web.sheet.SpreadsheetReader;
 import org.candour.web.sheet.UnreadableSpreadsheetException;
-import org.candour.web.upload.AcceptsFileUpload;
-import org.candour.web.upload.UploadedFormFile;
 
 /**
  * Imports a chronology from a spreadsheet. The parsed entries are previewed, and saved only once

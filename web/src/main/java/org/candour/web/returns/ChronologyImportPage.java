@@ -2,8 +2,8 @@ package org.candour.web.returns;
 
 import java.util.List;
 import java.util.UUID;
-import org.candour.casework.returns.ReturnView;
-import org.candour.criteria.Value;
+import org.candour.application.returns.ReturnView;
+import org.candour.domain.criteria.Value;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;

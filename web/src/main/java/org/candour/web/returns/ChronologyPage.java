@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.casework.request.ListRows;
-import org.candour.criteria.Value;
-import org.candour.form.Chronology;
-import org.candour.form.Field;
-import org.candour.form.GroupSubfield;
+import org.candour.application.request.ListRows;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.GroupSubfield;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Pager;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
-import org.candour.web.shared.Pager;
 
 /**
  * View model of the page on which an agency writes its chronology.

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.candour.casework.command.Command;
-import org.candour.casework.returns.ReturnView;
-import org.candour.criteria.Value;
-import org.candour.form.Chronology;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.form.PathwayQuestion;
+import org.candour.application.command.Command;
+import org.candour.application.returns.ReturnView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.proof.ByteString;
 
 /** The chronology of a draft return, which several users may edit concurrently. */

@@ -1,8 +1,8 @@
 package org.candour.web.returns;
 
 import java.util.List;
-import org.candour.casework.returns.ReturnView;
-import org.candour.time.LondonTime;
+import org.candour.application.returns.ReturnView;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.form.Question.Pick;
 
 /**

@@ -10,24 +10,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.candour.casework.files.FileView;
-import org.candour.casework.returns.ReturnLocator;
-import org.candour.casework.returns.ReturnView;
-import org.candour.casework.returns.ReturnView.Saved;
-import org.candour.criteria.CaseSubject;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.form.Option;
-import org.candour.form.PathwayQuestion;
-import org.candour.time.LondonTime;
+import org.candour.application.files.FileView;
+import org.candour.application.returns.ReturnLocator;
+import org.candour.application.returns.ReturnView;
+import org.candour.application.returns.ReturnView.Saved;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.shared.ReasonView;
-import org.candour.web.shared.Urls;
 
 /**
  * The page on which an agency answers.

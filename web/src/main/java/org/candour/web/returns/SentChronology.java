@@ -3,12 +3,12 @@ package org.candour.web.returns;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.cases.CaseView;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.journal.JournalEntry;
-import org.candour.wording.CorrectedEntry;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.text.CorrectedEntry;
 
 /** The chronology submitted with a case entry, with any corrections applied. */
 record SentChronology(CaseView view, JournalEntry entry, Field field, Value value) {

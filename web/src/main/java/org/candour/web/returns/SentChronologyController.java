@@ -13,14 +13,14 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Map;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.ListRows;
-import org.candour.casework.store.ReadKind;
-import org.candour.criteria.Value;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.ListRows;
+import org.candour.application.store.ReadKind;
+import org.candour.domain.criteria.Value;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
-import org.candour.web.shared.Pager;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Pager;
 
 /** Shows the chronology submitted with an entry, to any user who may read that entry. */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology")

@@ -8,12 +8,12 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.store.ReadKind;
-import org.candour.edge.Heavy;
+import org.candour.application.cases.CaseView;
+import org.candour.application.store.ReadKind;
+import org.candour.http.Heavy;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 
 /**
  * Downloads the chronology submitted with an entry as a workbook. It renders no page, so it is not

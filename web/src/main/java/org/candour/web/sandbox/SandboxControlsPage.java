@@ -1,9 +1,9 @@
 package org.candour.web.sandbox;
 
 import java.util.List;
-import org.candour.operating.sandbox.SandboxState;
-import org.candour.tenancy.PersonId;
-import org.candour.web.shared.Urls;
+import org.candour.application.admin.sandbox.SandboxState;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.Urls;
 
 /**
  * View model of the controls inside a sandbox: its clock, and the people whom the user can act as.

@@ -12,15 +12,15 @@ import jakarta.ws.rs.ext.Provider;
 import java.security.Principal;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.store.opening.SandboxId;
-import org.candour.operating.sandbox.SandboxService;
-import org.candour.operating.sandbox.SandboxState;
-import org.candour.tenancy.PartnershipId;
-import org.candour.tenancy.PersonId;
+import org.candour.application.admin.sandbox.SandboxService;
+import org.candour.application.admin.sandbox.SandboxState;
+import org.candour.application.store.opening.SandboxId;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.candour.web.sandbox.note.SandboxBanner;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
-import org.candour.web.shared.Urls;
 
 /**
  * Within a sandbox, replaces the security context with the user's chosen persona on every page. A

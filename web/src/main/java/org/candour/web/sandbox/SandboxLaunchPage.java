@@ -2,13 +2,13 @@ package org.candour.web.sandbox;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.store.opening.SandboxPolicyRef;
-import org.candour.casework.store.opening.SandboxRow;
-import org.candour.operating.sandbox.SandboxState;
+import org.candour.application.admin.sandbox.SandboxState;
+import org.candour.application.policy.DraftView;
+import org.candour.application.store.opening.SandboxPolicyRef;
+import org.candour.application.store.opening.SandboxRow;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.shared.Urls;
 
 /**
  * View model of the page on which a partnership manages its sandbox.

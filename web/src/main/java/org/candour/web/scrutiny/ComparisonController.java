@@ -12,16 +12,16 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.scrutiny.ScrutinyStatisticsService;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageClock;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.comparison.ScrutinyStatisticsService;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.Link;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 
 /** Compares partnerships side by side. */
 @Path("scrutiny")

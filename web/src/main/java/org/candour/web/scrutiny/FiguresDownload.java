@@ -11,14 +11,14 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.edge.WorkbookDownload;
-import org.candour.scrutiny.ScrutinyConcern;
-import org.candour.scrutiny.ScrutinyStatisticsService;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageClock;
+import org.candour.application.comparison.ScrutinyConcern;
+import org.candour.application.comparison.ScrutinyStatisticsService;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.http.WorkbookDownload;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageClock;
 
 /**
  * Downloads a partnership's figures for a year as a spreadsheet. It renders no page, so it is not

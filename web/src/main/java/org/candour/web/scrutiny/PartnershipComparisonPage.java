@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.candour.application.comparison.ReviewComparison;
+import org.candour.application.comparison.ScrutinyConcern;
+import org.candour.application.comparison.SuppressibleFigure;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
-import org.candour.scrutiny.ReviewComparison;
-import org.candour.scrutiny.ScrutinyConcern;
-import org.candour.scrutiny.SuppressibleFigure;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.Urls;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
 
 /**
  * View model of the comparison of partnerships, by kind of review.

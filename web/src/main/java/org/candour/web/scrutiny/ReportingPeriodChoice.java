@@ -4,8 +4,8 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.candour.casework.command.InclusiveDateRange;
-import org.candour.web.shared.Link;
+import org.candour.application.command.InclusiveDateRange;
+import org.candour.web.common.Link;
 
 /**
  * The selected reporting period for referrals: a calendar year, or the twelve months up to today.

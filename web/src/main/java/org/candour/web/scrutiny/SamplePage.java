@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.casework.request.Caller;
-import org.candour.casework.scrutiny.SampleView;
-import org.candour.casework.scrutiny.SampleView.Drawn;
-import org.candour.casework.scrutiny.SampleView.Repeated;
-import org.candour.time.LondonTime;
+import org.candour.application.request.Caller;
+import org.candour.application.scrutiny.SampleView;
+import org.candour.application.scrutiny.SampleView.Drawn;
+import org.candour.application.scrutiny.SampleView.Repeated;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.form.AnswerLine;
 
 /**

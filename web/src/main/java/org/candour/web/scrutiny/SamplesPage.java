@@ -3,15 +3,15 @@ package org.candour.web.scrutiny;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.candour.casework.request.Caller;
-import org.candour.casework.scrutiny.SampleView;
+import org.candour.application.request.Caller;
+import org.candour.application.scrutiny.SampleView;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.SampleDraw;
-import org.candour.time.LondonTime;
+import org.candour.web.common.Link;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.shared.Link;
 
 /**
  * View model of the samples drawn so far, with the form for drawing one.

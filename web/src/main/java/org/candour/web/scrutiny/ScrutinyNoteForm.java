@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.casework.command.Command;
-import org.candour.form.FieldKind;
-import org.candour.form.TextInput;
-import org.candour.journal.JournalEvent.ScrutinyNoted.Note;
-import org.candour.rule.Reason;
+import org.candour.application.command.Command;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.JournalEvent.ScrutinyNoted.Note;
+import org.candour.domain.rule.Reason;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 

@@ -4,14 +4,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.request.Caller;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.ChallengeAnswered;
-import org.candour.journal.JournalEvent.ScrutinyNoted;
-import org.candour.journal.JournalEvent.ScrutinyNoted.Note;
-import org.candour.time.LondonTime;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.ChallengeAnswered;
+import org.candour.domain.journal.JournalEvent.ScrutinyNoted;
+import org.candour.domain.journal.JournalEvent.ScrutinyNoted.Note;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.text.CorrectedEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
@@ -19,7 +20,6 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Pick;
 import org.candour.web.meetings.ChallengeView;
-import org.candour.wording.CorrectedEntry;
 
 /**
  * View model of a scrutineer's notes on a case.

@@ -14,16 +14,16 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
 import java.util.List;
-import org.candour.casework.request.Caller;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.comparison.ScrutinyStatisticsService;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.ReviewFigures;
-import org.candour.scrutiny.ScrutinyStatisticsService;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageClock;
-import org.candour.web.shared.PageResponses;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.Link;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 
 /** Lists the reviews behind a partnership's figures. */
 @Path("p/{partnership}/scrutiny")

@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.request.Caller;
+import org.candour.application.comparison.ScrutinyConcern;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
-import org.candour.scrutiny.ScrutinyConcern;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Link;
+import org.candour.web.common.Link;
 
 /**
  * View model of the reviews behind a partnership's figures.

@@ -1,11 +1,11 @@
 package org.candour.web.scrutiny;
 
 import java.util.List;
-import org.candour.casework.request.Caller;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.Urls;
+import org.candour.application.request.Caller;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
 
 /** URLs and page layouts of a partnership's scrutiny pages. */
 final class ScrutinyUrls {

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.form.GroupSubfield;
-import org.candour.spreadsheet.SpreadsheetColumn;
-import org.candour.spreadsheet.SpreadsheetDownload;
-import org.candour.spreadsheet.SpreadsheetWriter;
+import org.candour.document.xlsx.SpreadsheetColumn;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.GroupSubfield;
 
 /**
  * A workbook with the chronology's columns, either blank or filled with entries. All cells are text

@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.criteria.Value;
-import org.candour.form.TextInput;
-import org.candour.time.EventTime;
-import org.candour.time.OnDate;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OnDate;
 import org.candour.web.form.DateInput;
 import org.jspecify.annotations.Nullable;
 

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.criteria.Value;
-import org.candour.form.Chronology;
-import org.candour.form.Field;
-import org.candour.form.FieldKind;
-import org.candour.form.GroupSubfield;
-import org.candour.form.TextInput;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.form.TextInput;
 import org.candour.web.form.DateInput;
 
 /**

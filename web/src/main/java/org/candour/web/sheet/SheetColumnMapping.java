@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.form.Chronology;
-import org.candour.form.Field;
-import org.candour.form.GroupSubfield;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.GroupSubfield;
 
 /**
  * Maps a table's columns to the framework's chronology columns by heading, in any order.

@@ -3,8 +3,8 @@ package org.candour.web.sheet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.defect.NonTextFormat;
-import org.candour.config.saved.SavedTextCleaner;
+import org.candour.config.cleanup.SavedTextCleaner;
+import org.candour.config.error.NonTextFormat;
 import org.candour.proof.ByteString;
 
 /** Reads an uploaded spreadsheet: an XLSX workbook, or delimited text in any supported encoding. */

@@ -14,17 +14,17 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.casework.Casework;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.files.AttachmentService;
-import org.candour.edge.BundleResponse;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentService;
+import org.candour.http.BundleResponse;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.CsrfCookie;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.CsrfCookie;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
-import org.candour.web.shared.Urls;
 
 /** Downloads a subject access bundle. It returns a file, so it is not an MVC controller. */
 @Path("p/{partnership}/subject-access/bundle")

@@ -2,7 +2,7 @@ package org.candour.web.subjectaccess;
 
 import java.util.List;
 import java.util.Set;
-import org.candour.casework.subjectaccess.BundlePreview;
+import org.candour.application.subjectaccess.BundlePreview;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;

@@ -2,8 +2,8 @@ package org.candour.web.subjectaccess;
 
 import java.util.List;
 import java.util.Set;
-import org.candour.casework.subjectaccess.BundlePreview;
-import org.candour.casework.subjectaccess.Selection;
+import org.candour.application.subjectaccess.BundlePreview;
+import org.candour.application.subjectaccess.Selection;
 import org.candour.web.form.FormData;
 
 /**

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.candour.casework.search.NotSearched;
-import org.candour.casework.subjectaccess.RecordId;
-import org.candour.casework.subjectaccess.SubjectAccessResults;
+import org.candour.application.search.NotSearched;
+import org.candour.application.subjectaccess.RecordId;
+import org.candour.application.subjectaccess.SubjectAccessResults;
+import org.candour.web.common.FormPager;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.FormPager;
-import org.candour.web.shared.Urls;
 
 /** One page of results, each with a choice of how much to include. */
 public record ResultsPage(

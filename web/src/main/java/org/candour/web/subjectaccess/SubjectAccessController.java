@@ -13,20 +13,20 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.casework.Casework;
-import org.candour.casework.request.Caller;
-import org.candour.casework.subjectaccess.BundlePreview;
-import org.candour.casework.subjectaccess.SubjectAccessResults;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.application.Casework;
+import org.candour.application.request.Caller;
+import org.candour.application.subjectaccess.BundlePreview;
+import org.candour.application.subjectaccess.SubjectAccessResults;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.HasPreview;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import org.candour.web.look.HasPreview;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
-import org.candour.web.shared.Urls;
 
 /** The four steps of a subject access request: search, select, choose names, download. */
 @Path("p/{partnership}/subject-access")

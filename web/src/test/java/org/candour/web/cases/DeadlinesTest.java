@@ -3,8 +3,8 @@ package org.candour.web.cases;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import org.candour.web.shared.Badge;
-import org.candour.web.shared.ReasonView;
+import org.candour.web.common.Badge;
+import org.candour.web.common.ReasonView;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

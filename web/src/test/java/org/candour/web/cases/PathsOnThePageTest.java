@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.cases.CaseView;
-import org.candour.journal.JournalEvent;
-import org.candour.pathway.ReviewType;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
 import org.junit.jupiter.api.DisplayName;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.ws.rs.Path;
 import java.util.List;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.letters.Addressee;
-import org.candour.casework.letters.LetterKind;
-import org.candour.casework.letters.LettersView;
-import org.candour.engine.progress.ReviewStatus;
+import org.candour.application.cases.CaseView;
+import org.candour.application.letters.Addressee;
+import org.candour.application.letters.LetterKind;
+import org.candour.application.letters.LettersView;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;

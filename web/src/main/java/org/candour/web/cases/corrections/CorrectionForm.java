@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Command;
-import org.candour.casework.request.Caller;
-import org.candour.criteria.Facts;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.Corrected;
-import org.candour.rule.Reason;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
+import org.candour.web.common.Urls;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.DateInput;
@@ -30,7 +31,6 @@ import org.candour.web.form.FormData;
 import org.candour.web.form.FormPrefill;
 import org.candour.web.form.Question;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.shared.Urls;
 
 /** The submitted correction of one field of an entry. */
 record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, FormData said) {

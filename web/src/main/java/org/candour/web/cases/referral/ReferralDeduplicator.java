@@ -5,15 +5,15 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.CommandOptions;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.ReviewOpened;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.CommandOptions;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
-import org.candour.time.LondonTime;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.FlashMessage;
 
 /**
  * Deduplicates referrals. An identical referral sent from the same browser on the same day (after

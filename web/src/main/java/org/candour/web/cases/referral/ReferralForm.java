@@ -6,17 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.body.Agency;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Command;
-import org.candour.casework.request.Caller;
-import org.candour.criteria.Facts;
-import org.candour.criteria.Value;
-import org.candour.form.Field;
-import org.candour.form.PathwayQuestion;
-import org.candour.pathway.ReviewType;
-import org.candour.rule.Reason;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.request.Caller;
+import org.candour.domain.body.Agency;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.DateWarnings;
@@ -27,8 +29,6 @@ import org.candour.web.form.FormData;
 import org.candour.web.form.FormMerge;
 import org.candour.web.form.LastEditor;
 import org.candour.web.form.Question;
-import org.candour.web.shared.ReasonView;
-import org.candour.web.shared.Urls;
 
 /**
  * A referral form for one review type: the framework's questions, the submitted answers and the

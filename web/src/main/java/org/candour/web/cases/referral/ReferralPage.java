@@ -1,12 +1,12 @@
 package org.candour.web.cases.referral;
 
 import java.util.List;
+import org.candour.web.common.ReasonView;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FormData.HiddenField;
 import org.candour.web.form.Question;
-import org.candour.web.shared.ReasonView;
 
 /**
  * View model of the referral form and its preview.

@@ -3,11 +3,11 @@ package org.candour.web.cases.referral;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.casework.request.Caller;
-import org.candour.pathway.Owner;
-import org.candour.pathway.ReviewType;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Urls;
+import org.candour.application.request.Caller;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Urls;
 
 /** A review type that can be referred for, and who may refer. */
 public record ReviewTypeOption(

@@ -12,20 +12,20 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.casework.Casework;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Command;
-import org.candour.casework.request.Caller;
-import org.candour.edge.MaxBodySize;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.request.Caller;
+import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.FormBodyFilter;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 
 /**
  * Lets the user add to a case's known facts. Nothing is overwritten: each save appends a journal

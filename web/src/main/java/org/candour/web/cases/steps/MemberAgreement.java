@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Command;
-import org.candour.criteria.Value;
-import org.candour.engine.progress.Offer.Act;
-import org.candour.engine.progress.StepStatus;
-import org.candour.journal.JournalEvent.Agreed;
-import org.candour.pathway.Owner;
-import org.candour.pathway.TimeLimit;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.Agreed;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.engine.assessment.Offer.Act;
+import org.candour.engine.assessment.StepStatus;
 
 /** Handles an action that belongs to a body, to which its members agree individually. */
 record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus standing) {

@@ -2,11 +2,11 @@ package org.candour.web.cases.steps;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.casework.mail.NoticeView;
-import org.candour.casework.mail.NoticeView.Person;
-import org.candour.rule.Sentence;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Link;
+import org.candour.application.mail.NoticeView;
+import org.candour.application.mail.NoticeView.Person;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
 
 /**
  * The panel on a step's page for a notice that can be emailed.

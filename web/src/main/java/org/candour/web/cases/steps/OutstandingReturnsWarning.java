@@ -3,12 +3,12 @@ package org.candour.web.cases.steps;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.casework.cases.CaseView;
-import org.candour.engine.progress.Offer.Act;
-import org.candour.engine.progress.ReviewStatus;
-import org.candour.engine.progress.StepDeadline;
-import org.candour.engine.progress.StepStatus;
-import org.candour.pathway.Owner;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Owner;
+import org.candour.engine.assessment.Offer.Act;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
 
 /** Lists the agencies with outstanding returns, as a warning before a decision. */
 public final class OutstandingReturnsWarning {

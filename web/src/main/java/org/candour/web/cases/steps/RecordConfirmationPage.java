@@ -2,22 +2,22 @@ package org.candour.web.cases.steps;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.body.Attendee;
-import org.candour.casework.cases.CaseView;
-import org.candour.engine.ruling.KnownEntry;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.Sitting;
-import org.candour.quorum.vote.Ballot;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.text.FormattedEntry;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Pick;
-import org.candour.web.shared.Urls;
-import org.candour.wording.FormattedEntry;
 
 /**
  * View model of a meeting record, for its attendees to check.
@@ -113,7 +113,8 @@ public record RecordConfirmationPage(
         || sitting.present().stream().anyMatch(attendee -> attendee.person().equals(person));
   }
 
-  private static String label(org.candour.journal.JournalEvent.RecordAnswered.Answer answer) {
+  private static String label(
+      org.candour.domain.journal.JournalEvent.RecordAnswered.Answer answer) {
     return switch (answer) {
       case RIGHT, CONFIRMED -> "It is right";
       case NOT_THERE -> "I was not there";

@@ -3,11 +3,11 @@ package org.candour.web.cases.steps;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.web.common.ReasonView;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.OptionView;
 import org.candour.web.form.Question;
-import org.candour.web.shared.ReasonView;
 
 /**
  * View model of the form for one action on a step.

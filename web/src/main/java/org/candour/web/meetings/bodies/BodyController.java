@@ -11,13 +11,13 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.Casework;
-import org.candour.casework.meetings.BodyView;
-import org.candour.casework.request.Caller;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageClock;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.Casework;
+import org.candour.application.meetings.BodyView;
+import org.candour.application.request.Caller;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** The page of a body: its meeting programme, duties and standing agenda items. */

@@ -5,17 +5,17 @@ import java.time.Month;
 import java.time.format.TextStyle;
 import java.util.List;
 import java.util.Locale;
-import org.candour.body.AgendaItem;
-import org.candour.body.Body;
-import org.candour.casework.meetings.BodyView;
-import org.candour.casework.meetings.MemberAttendanceRow;
-import org.candour.casework.request.Caller;
-import org.candour.rule.Sentence;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.ReasonView;
-import org.candour.web.shared.Urls;
+import org.candour.application.meetings.BodyView;
+import org.candour.application.meetings.MemberAttendanceRow;
+import org.candour.application.request.Caller;
+import org.candour.domain.body.AgendaItem;
+import org.candour.domain.body.Body;
+import org.candour.domain.rule.Sentence;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
 
 /**
  * View model of a body: its meeting programme, duties and standing agenda items.
@@ -44,7 +44,7 @@ public record BodyPage(
     String base = Urls.of("p", caller.who().partnership().value());
     return new BodyPage(
         name(view),
-        org.candour.time.LondonTime.format(view.day()),
+        org.candour.domain.time.LondonTime.format(view.day()),
         base + "/meetings/call?body=" + view.body(),
         OccurrenceView.notMissed(view.programme(), now),
         OccurrenceView.missed(view.programme(), now),

@@ -4,17 +4,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.body.frequency.Frequency;
-import org.candour.casework.meetings.BodyView;
-import org.candour.casework.request.Caller;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent.DutyDone;
-import org.candour.pathway.RecurringDuty;
-import org.candour.rule.Sentence;
+import org.candour.application.meetings.BodyView;
+import org.candour.application.request.Caller;
+import org.candour.domain.body.frequency.Frequency;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.DutyDone;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.rule.Sentence;
 import org.candour.web.cases.EntryErasurePolicy;
-import org.candour.web.shared.ReasonView;
-import org.candour.web.shared.Urls;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
 
 /**
  * View model of a standing duty, which belongs to no review.

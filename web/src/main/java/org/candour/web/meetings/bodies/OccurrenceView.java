@@ -2,11 +2,11 @@ package org.candour.web.meetings.bodies;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.body.frequency.ExpectedOccurrence;
+import org.candour.domain.body.frequency.ExpectedOccurrence;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.RecurringObligation;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.Badge;
-import org.candour.web.shared.ReasonView;
+import org.candour.web.common.Badge;
+import org.candour.web.common.ReasonView;
 
 /** One occurrence of a recurring obligation, with its status. */
 public record OccurrenceView(Badge badge, String says, ReasonView rule) {

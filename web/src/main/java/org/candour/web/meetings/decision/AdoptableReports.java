@@ -1,10 +1,10 @@
 package org.candour.web.meetings.decision;
 
 import java.util.List;
-import org.candour.casework.cases.CaseView;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
 
 /**
  * Finds earlier reports of the same decision that had no effect, which a valid decision may adopt.

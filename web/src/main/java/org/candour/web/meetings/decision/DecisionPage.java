@@ -1,6 +1,7 @@
 package org.candour.web.meetings.decision;
 
 import java.util.List;
+import org.candour.web.common.ReasonView;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
@@ -8,7 +9,6 @@ import org.candour.web.form.FormData.HiddenField;
 import org.candour.web.form.OptionView;
 import org.candour.web.form.Question;
 import org.candour.web.meetings.ChallengeView;
-import org.candour.web.shared.ReasonView;
 
 /**
  * View model of the stages of a decision: options, questions, votes and the final check.

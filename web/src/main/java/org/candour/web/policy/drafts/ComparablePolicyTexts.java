@@ -3,13 +3,13 @@ package org.candour.web.policy.drafts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.policy.TemplateView;
-import org.candour.casework.policy.VersionView;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.policy.PolicyText;
-import org.candour.web.shared.Link;
+import org.candour.application.Casework;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.TemplateView;
+import org.candour.application.policy.VersionView;
+import org.candour.application.request.Caller;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.web.common.Link;
 
 /** Looks up the policy texts that can be compared: the draft, every version and the templates. */
 record ComparablePolicyTexts(Casework casework, Caller caller) {

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.policy.TemplateView;
-import org.candour.casework.policy.VersionView;
-import org.candour.casework.policy.VersionView.Status;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.policy.DraftRow;
-import org.candour.casework.store.policy.RevisionRow;
-import org.candour.time.LondonTime;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.TemplateView;
+import org.candour.application.policy.VersionView;
+import org.candour.application.policy.VersionView.Status;
+import org.candour.application.request.Caller;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.application.store.policy.RevisionRow;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.policy.ApprovalResponseFormatter;
-import org.candour.web.shared.Link;
 
 /**
  * View model of the open draft, or of the options for starting one.

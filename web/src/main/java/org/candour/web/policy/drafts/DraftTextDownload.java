@@ -13,10 +13,10 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.nio.charset.StandardCharsets;
-import org.candour.casework.Casework;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.Caller;
-import org.candour.web.shared.PageCallerResolver;
+import org.candour.application.Casework;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.Caller;
+import org.candour.web.common.PageCallerResolver;
 
 /** Downloads the draft as YAML. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/policy/draft/text/file")

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.candour.casework.store.policy.PolicyText;
+import org.candour.application.store.policy.PolicyText;
 import org.candour.config.edit.YamlLayout;
-import org.candour.web.shared.Link;
+import org.candour.web.common.Link;
 
 /**
  * Selects the text of a draft to edit: the policy, one section of it, or its examples.

@@ -2,14 +2,14 @@ package org.candour.web.policy.drafts;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.policy.PolicyImportResult;
-import org.candour.casework.request.PolicyTextService;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.PolicyImportResult;
+import org.candour.application.request.PolicyTextService;
 import org.candour.config.UploadContext;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
-import org.candour.config.plain.PlainPolicy;
+import org.candour.config.prose.PlainPolicy;
 
 /**
  * A merge conflict: a section that two users changed.

@@ -12,12 +12,12 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.casework.Casework;
-import org.candour.casework.request.Caller;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
+import org.candour.application.Casework;
+import org.candour.application.request.Caller;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 
 /** Compares two policy texts, each of which is a version, the draft or a template. */
 @Path("p/{partnership}/policy/versions/compare")

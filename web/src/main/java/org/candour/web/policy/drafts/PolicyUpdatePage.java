@@ -1,9 +1,9 @@
 package org.candour.web.policy.drafts;
 
 import java.util.List;
-import org.candour.casework.policy.PolicyUpdateService;
-import org.candour.casework.request.BundledUpdate;
-import org.candour.casework.request.Caller;
+import org.candour.application.policy.PolicyUpdateService;
+import org.candour.application.request.BundledUpdate;
+import org.candour.application.request.Caller;
 
 /**
  * The offer of a newer bundled version.

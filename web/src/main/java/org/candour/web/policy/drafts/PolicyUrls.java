@@ -1,10 +1,10 @@
 package org.candour.web.policy.drafts;
 
-import org.candour.casework.request.Caller;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.Urls;
+import org.candour.application.request.Caller;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
 
 /** URLs and page layouts of the draft and version pages. */
 final class PolicyUrls {

@@ -5,9 +5,9 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.store.policy.RevisionRow;
-import org.candour.casework.store.policy.RevisionRow.Kind;
+import org.candour.application.policy.DraftView;
+import org.candour.application.store.policy.RevisionRow;
+import org.candour.application.store.policy.RevisionRow.Kind;
 import org.candour.config.edit.YamlLayout;
 import org.candour.web.form.FormData;
 

@@ -1,8 +1,8 @@
 package org.candour.web.policy.drafts;
 
 import java.util.List;
-import org.candour.casework.policy.InheritedChanges;
-import org.candour.time.LondonTime;
+import org.candour.application.policy.InheritedChanges;
+import org.candour.domain.time.LondonTime;
 
 /**
  * The changes of a withdrawn version that remain in another version.

@@ -1,8 +1,8 @@
 package org.candour.web.policy.drafts;
 
 import java.util.List;
-import org.candour.casework.policy.RevertingVersion;
-import org.candour.time.LondonTime;
+import org.candour.application.policy.RevertingVersion;
+import org.candour.domain.time.LondonTime;
 
 /** A scheduled version that would revert another version's changes when it takes effect. */
 public record RevertingVersionView(int version, String from, List<SentenceChangeView> changes) {

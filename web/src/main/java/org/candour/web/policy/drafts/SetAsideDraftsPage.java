@@ -1,9 +1,9 @@
 package org.candour.web.policy.drafts;
 
 import java.util.List;
-import org.candour.casework.policy.SetAsideDraftView;
-import org.candour.casework.request.Caller;
-import org.candour.time.LondonTime;
+import org.candour.application.policy.SetAsideDraftView;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
 
 /**
  * View model of the drafts that were set aside.

@@ -19,25 +19,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.policy.RevisionRow;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
-import org.candour.rule.Reason;
-import org.candour.tenancy.PersonId;
-import org.candour.time.LondonTime;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.Caller;
+import org.candour.application.store.policy.RevisionRow;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.DateInput;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
 import org.candour.web.policy.DraftRevisionToken;
-import org.candour.web.shared.FlashMessage;
-import org.candour.web.shared.PageCallerResolver;
-import org.candour.web.shared.PageResponses;
 
 /** Sends the draft for approval, with its effective date and a summary of the changes. */
 @Path("p/{partnership}/policy/draft/proposal")

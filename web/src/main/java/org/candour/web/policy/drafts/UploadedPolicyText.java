@@ -2,15 +2,15 @@ package org.candour.web.policy.drafts;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.store.policy.DraftRow;
-import org.candour.config.defect.ErrorCollector;
-import org.candour.config.defect.FrameworkError;
-import org.candour.config.defect.NonTextFormat;
-import org.candour.config.saved.SavedTextCleaner;
-import org.candour.rule.Reason;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.config.cleanup.SavedTextCleaner;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.NonTextFormat;
+import org.candour.domain.rule.Reason;
+import org.candour.web.common.UploadedFormFile;
 import org.candour.web.form.FieldError;
 import org.candour.web.policy.DraftRevisionToken;
-import org.candour.web.upload.UploadedFormFile;
 
 /**
  * The text of an uploaded policy file.

@@ -2,10 +2,10 @@ package org.candour.web.policy.drafts;
 
 import java.util.List;
 import java.util.UUID;
-import org.candour.casework.policy.InheritedChanges;
-import org.candour.casework.policy.VersionView;
-import org.candour.casework.request.Caller;
-import org.candour.time.LondonTime;
+import org.candour.application.policy.InheritedChanges;
+import org.candour.application.policy.VersionView;
+import org.candour.application.request.Caller;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;

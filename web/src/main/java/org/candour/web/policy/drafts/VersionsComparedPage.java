@@ -1,10 +1,10 @@
 package org.candour.web.policy.drafts;
 
 import java.util.List;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.policy.ChangedSentence;
-import org.candour.rule.Sentence;
-import org.candour.web.shared.Link;
+import org.candour.application.request.Caller;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.domain.rule.Sentence;
+import org.candour.web.common.Link;
 
 /** View model of the differences between two policy texts. */
 public record VersionsComparedPage(

@@ -2,16 +2,16 @@ package org.candour.web.policy.drafts;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.candour.casework.policy.TemplateView;
-import org.candour.casework.policy.VersionView;
-import org.candour.casework.policy.VersionView.Status;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.opening.SandboxId;
+import org.candour.application.policy.TemplateView;
+import org.candour.application.policy.VersionView;
+import org.candour.application.policy.VersionView.Status;
+import org.candour.application.request.Caller;
+import org.candour.application.store.opening.SandboxId;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.ProposedVersion;
-import org.candour.rule.Sentence;
-import org.candour.time.LondonTime;
+import org.candour.web.common.Link;
 import org.candour.web.policy.ApprovalResponseFormatter;
-import org.candour.web.shared.Link;
 
 /**
  * View model of all versions of a policy, newest first.

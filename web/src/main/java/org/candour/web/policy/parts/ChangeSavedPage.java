@@ -1,7 +1,7 @@
 package org.candour.web.policy.parts;
 
 import java.util.List;
-import org.candour.config.plain.PolicyChanges.Changed;
+import org.candour.config.prose.PolicyChanges.Changed;
 
 /**
  * View model of the result of a change to the draft.

@@ -5,15 +5,15 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.NotFoundException;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.store.policy.PolicyText;
+import org.candour.application.Casework;
+import org.candour.application.store.policy.PolicyText;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
-import org.candour.config.mending.DraftExampleRunner;
-import org.candour.config.plain.PolicyChanges;
-import org.candour.config.plain.PolicyChanges.Changed;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.config.prose.PolicyChanges.Changed;
 import org.candour.config.published.DraftPolicies;
+import org.candour.config.repair.DraftExampleRunner;
 
 /**
  * Builds the page shown after a change to the draft: the old and new sentences, and any problems.

@@ -11,10 +11,10 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
-import org.candour.config.plain.PolicyChapter;
+import org.candour.config.prose.PolicyChapter;
+import org.candour.web.common.Link;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.PageResponses;
 
 /** Shows the draft chapter by chapter, and searches all chapters. */
 @Path("p/{partnership}/policy/draft/chapters")

@@ -3,15 +3,15 @@ package org.candour.web.policy.parts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.form.PolicySectionActions;
-import org.candour.config.plain.PolicyChanges.Changed;
-import org.candour.config.plain.PolicyChapter;
-import org.candour.config.plain.PolicyClause;
-import org.candour.config.plain.PolicyStatement;
+import org.candour.config.prose.PolicyChanges.Changed;
+import org.candour.config.prose.PolicyChapter;
+import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyStatement;
+import org.candour.web.common.Link;
 import org.candour.web.policy.PolicyPage;
 import org.candour.web.policy.PolicyPage.RuleNote;
-import org.candour.web.shared.Link;
 
 /**
  * View model of one chapter of the draft, with an edit link for each sentence.

@@ -3,9 +3,9 @@ package org.candour.web.policy.parts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.plain.PolicyChapter;
-import org.candour.config.plain.PolicyClause;
-import org.candour.config.plain.PolicyStatement;
+import org.candour.config.prose.PolicyChapter;
+import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyStatement;
 
 /**
  * View model of the draft's chapters and any search results.

@@ -19,10 +19,10 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.ReviewCopy;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.PageResponses;
 
 /** Adds a review type to the draft by copying an existing one. */
 @Path("p/{partnership}/policy/draft/another-review")

@@ -16,19 +16,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.Casework;
-import org.candour.casework.command.TenantUser;
-import org.candour.casework.policy.VersionView;
-import org.candour.casework.store.policy.PolicyText;
+import org.candour.application.Casework;
+import org.candour.application.command.TenantUser;
+import org.candour.application.policy.VersionView;
+import org.candour.application.store.policy.PolicyText;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.published.DraftPolicies;
-import org.candour.edge.RateLimit;
-import org.candour.edge.RateLimited;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.Link;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.PageResponses;
 
 /** Shows the draft's validation errors, warnings and failing examples, each with its fix. */
 @Path("p/{partnership}/policy/draft/checks")

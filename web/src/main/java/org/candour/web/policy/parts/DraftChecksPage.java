@@ -1,10 +1,10 @@
 package org.candour.web.policy.parts;
 
 import java.util.List;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.form.FormErrorFormatter;
+import org.candour.web.common.Link;
 import org.candour.web.form.ErrorSummary;
-import org.candour.web.shared.Link;
 
 /**
  * View model of what blocks the draft from being sent, with the fixes. The same checks apply when

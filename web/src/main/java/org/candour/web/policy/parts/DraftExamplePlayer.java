@@ -10,10 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.candour.casework.store.policy.PolicyText;
+import org.candour.application.store.policy.PolicyText;
 import org.candour.config.example.ExampleSuite;
-import org.candour.config.mending.ExampleProblems;
-import org.candour.framework.Framework;
+import org.candour.config.repair.ExampleProblems;
+import org.candour.domain.framework.Framework;
 
 /**
  * Runs the examples of drafts on one background thread. Hundreds of examples take seconds, so pages

@@ -12,14 +12,14 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
-import org.candour.casework.Casework;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.Caller;
-import org.candour.casework.store.StoredFramework;
+import org.candour.application.Casework;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.Caller;
+import org.candour.application.store.StoredFramework;
 import org.candour.config.UploadContext;
 import org.candour.config.form.ParsedDraft;
-import org.candour.time.LondonTime;
-import org.candour.web.shared.PageCallerResolver;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.PageCallerResolver;
 
 /** Loads and parses the open draft for the business unit. */
 @ApplicationScoped

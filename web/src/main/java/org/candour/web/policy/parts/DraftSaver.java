@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
-import org.candour.casework.Casework;
-import org.candour.casework.command.Command;
-import org.candour.casework.command.Outcome;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.PolicyTextService;
-import org.candour.casework.store.policy.PolicyText;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.store.policy.PolicyText;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
-import org.candour.config.plain.PlainPolicy;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
 import org.candour.web.policy.DraftRevisionToken;
-import org.candour.web.shared.PageResponses;
 
 /**
  * Saves a form's edit by merging it from the revision that the form was based on into the newest

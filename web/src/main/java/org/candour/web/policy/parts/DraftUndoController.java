@@ -11,9 +11,9 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
+import org.candour.web.common.PageResponses;
 import org.candour.web.form.FormData;
 import org.candour.web.policy.DraftUndoHandler;
-import org.candour.web.shared.PageResponses;
 
 /** Undoes one change to the draft, keeping later changes by others. */
 @Path("p/{partnership}/policy/draft/undo")

@@ -9,15 +9,15 @@ import org.candour.config.example.ExampleResult;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.PolicyFormOption;
-import org.candour.config.mending.BrokenExampleGroup;
-import org.candour.config.mending.ExampleFixer;
-import org.candour.config.mending.ExampleProblems;
-import org.candour.config.mending.ExampleRemoval;
-import org.candour.config.mending.ExampleTitles;
-import org.candour.config.mending.FailingExampleGroup;
-import org.candour.config.mending.ReferenceReplacement;
-import org.candour.framework.Framework;
-import org.candour.rule.Rule;
+import org.candour.config.repair.BrokenExampleGroup;
+import org.candour.config.repair.ExampleFixer;
+import org.candour.config.repair.ExampleProblems;
+import org.candour.config.repair.ExampleRemoval;
+import org.candour.config.repair.ExampleTitles;
+import org.candour.config.repair.FailingExampleGroup;
+import org.candour.config.repair.ReferenceReplacement;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Rule;
 
 /**
  * A group of a draft's examples that block sending for the same reason, with the fixes that apply

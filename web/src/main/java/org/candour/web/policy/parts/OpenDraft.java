@@ -1,19 +1,19 @@
 package org.candour.web.policy.parts;
 
 import java.util.List;
-import org.candour.casework.policy.DraftView;
-import org.candour.casework.request.Caller;
-import org.candour.config.defect.FrameworkError;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.Caller;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyChanges;
-import org.candour.config.plain.PolicyChanges.Changed;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.config.prose.PolicyChanges.Changed;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
 import org.candour.web.policy.DraftRevisionToken;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.MenuSection;
-import org.candour.web.shared.Page;
-import org.candour.web.shared.Urls;
 
 /**
  * The open draft as loaded for the user who edits it, with the URLs of its pages.

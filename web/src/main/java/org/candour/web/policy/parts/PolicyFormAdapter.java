@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormSubmission;
-import org.candour.time.EventTime;
-import org.candour.time.OnDate;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OnDate;
 import org.candour.web.form.DateInput;
 import org.candour.web.form.FormData;
 

@@ -25,11 +25,11 @@ import org.candour.config.form.PolicyEditForm;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormSubmission;
 import org.candour.config.form.PolicySectionForm;
-import org.candour.edge.MaxBodySize;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.FormBodyFilter;
-import org.candour.web.shared.PageResponses;
 
 /**
  * Edits one section of the policy. Shows its form or a choice among several sections, and the

@@ -5,9 +5,9 @@ import java.util.List;
 import org.candour.config.form.FormField;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.RuleForm;
+import org.candour.web.common.Link;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.Link;
 
 /**
  * View model of the form for one policy section.

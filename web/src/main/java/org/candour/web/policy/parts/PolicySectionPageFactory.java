@@ -19,12 +19,12 @@ import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.PolicySectionActions;
 import org.candour.config.form.PolicySectionForm;
 import org.candour.config.form.RuleForm;
-import org.candour.config.plain.PolicyChapter;
+import org.candour.config.prose.PolicyChapter;
+import org.candour.web.common.Link;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.policy.parts.PolicySectionPage.RuleFields;
-import org.candour.web.shared.Link;
 
 /** Builds the view model of a section's form, with the input so far. */
 record PolicySectionPageFactory(

@@ -4,7 +4,7 @@ import java.util.List;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicySectionList;
-import org.candour.web.shared.Link;
+import org.candour.web.common.Link;
 
 /**
  * View model of a list of policy sections, each with its own page.

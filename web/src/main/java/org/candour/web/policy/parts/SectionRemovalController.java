@@ -16,17 +16,17 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.candour.casework.Casework;
-import org.candour.config.defect.FrameworkError;
+import org.candour.application.Casework;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicySectionRemoval;
+import org.candour.web.common.Link;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.meetings.AffectedMeetings;
-import org.candour.web.shared.Link;
-import org.candour.web.shared.PageResponses;
-import org.candour.web.shared.Urls;
 
 /** Removes a section from the policy, after showing what refers to it. */
 @Path("p/{partnership}/policy/draft/removal")

@@ -1,8 +1,8 @@
 package org.candour.web.policy.parts;
 
 import java.util.List;
+import org.candour.web.common.Link;
 import org.candour.web.form.ErrorSummary;
-import org.candour.web.shared.Link;
 
 /**
  * View model of the consequences of removing a section.

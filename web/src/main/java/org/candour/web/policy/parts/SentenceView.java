@@ -3,13 +3,13 @@ package org.candour.web.policy.parts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.defect.FrameworkError;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
-import org.candour.config.plain.PolicyChanges.Changed;
-import org.candour.config.plain.PolicyClause;
-import org.candour.config.plain.PolicyStatement;
-import org.candour.rule.RuleDescription;
+import org.candour.config.prose.PolicyChanges.Changed;
+import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyStatement;
+import org.candour.domain.rule.RuleDescription;
 
 /**
  * A sentence of the draft, with its edit actions.

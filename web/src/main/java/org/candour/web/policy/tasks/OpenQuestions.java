@@ -3,14 +3,14 @@ package org.candour.web.policy.tasks;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.casework.opening.SetupTaskState;
-import org.candour.config.plain.PlainPolicy;
-import org.candour.config.plain.PolicyChapter;
-import org.candour.config.plain.PolicyClause;
-import org.candour.config.plain.PolicyStatement;
+import org.candour.application.policy.SetupTaskState;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChapter;
+import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyStatement;
+import org.candour.domain.rule.Rule;
 import org.candour.proof.ByteString;
-import org.candour.rule.Rule;
-import org.candour.web.shared.RuleLink;
+import org.candour.web.common.RuleLink;
 
 /**
  * What a policy leaves open: the choices that it does not make, and the interpretations taken where

@@ -4,9 +4,9 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.casework.store.PersonRow;
-import org.candour.operating.sandbox.SandboxState;
-import org.candour.time.LondonTime;
+import org.candour.application.admin.sandbox.SandboxState;
+import org.candour.application.store.PersonRow;
+import org.candour.domain.time.LondonTime;
 
 /**
  * The banner shown on every page of a sandbox.

@@ -8,13 +8,13 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Optional;
-import org.candour.casework.cases.CaseView;
-import org.candour.casework.command.Command;
-import org.candour.casework.request.Caller;
-import org.candour.criteria.Value;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
-import org.candour.time.OnDate;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.time.OnDate;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
@@ -112,8 +112,8 @@ class CorrectionFormTest {
     Caller team = scenes.caller();
     Caller other =
         new Caller(
-            new org.candour.casework.command.TenantUser(
-                team.who().partnership(), new org.candour.tenancy.PersonId("somebody")),
+            new org.candour.application.command.TenantUser(
+                team.who().partnership(), new org.candour.domain.tenancy.PersonId("somebody")),
             "S. Body",
             List.of(),
             team.agencies(),

@@ -7,12 +7,12 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.Duration;
 import java.time.Instant;
-import org.candour.casework.cases.CaseView;
-import org.candour.journal.JournalEntry;
-import org.candour.journal.JournalEvent;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.web.PathwayCaseFixture;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.form.FormData;
-import org.candour.web.shared.FlashMessage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

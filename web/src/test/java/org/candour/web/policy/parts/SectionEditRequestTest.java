@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
-import org.candour.config.plain.PolicyClause;
+import org.candour.config.prose.PolicyClause;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

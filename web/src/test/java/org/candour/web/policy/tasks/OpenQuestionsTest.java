@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Set;
 import org.candour.config.TemplateCatalogue;
-import org.candour.config.plain.PlainPolicy;
+import org.candour.config.prose.PlainPolicy;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.common.Page;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.policy.tasks.OpenQuestions.Question;
-import org.candour.web.shared.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,106 @@
+package org.candour.api.filter;
+
+import jakarta.ws.rs.core.HttpHeaders;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.candour.api.json.InvalidRequestException;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.json.WireCodes;
+import org.candour.api.problem.Problem;
+import org.candour.api.problem.ProblemException;
+import org.candour.api.problem.ProblemType;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.time.EventTime;
+import org.candour.http.IdempotencyKey;
+
+/**
+ * Parses command options: the basis, event time and justification from the body, and the
+ * idempotency key and {@code If-Match} ETag from the headers.
+ */
+public record CommandOptionsParser(HttpHeaders headers) {
+  private static final Pattern TAG = Pattern.compile("\"([!#-~]{1,200})\"");
+  private static final Map<String, EntryBasis> BASES = WireCodes.all(EntryBasis.class);
+
+  /**
+   * Commands for which {@code If-Match} stays optional for backward compatibility. It is still
+   * checked if sent.
+   */
+  private static final Set<Class<?>> IF_MATCH_OPTIONAL =
+      Set.of(Command.Extend.class, Command.RaiseDisagreement.class);
+
+  /** Parses the options from both body and headers. */
+  public CommandOptions parse(JsonRequest form) {
+    CommandOptions body = of(form);
+    return new CommandOptions(
+        body.basis(), body.happened(), body.why(), ifMatch(), idempotencyKey());
+  }
+
+  /** Returns the options for an act done now, with only the idempotency key. */
+  public CommandOptions idempotencyKeyOnly() {
+    return new CommandOptions(
+        EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), idempotencyKey());
+  }
+
+  /** Parses the options from the body alone, with no ETag or idempotency key. */
+  public static CommandOptions of(JsonRequest form) {
+    EntryBasis basis = form.optionalOneOf("basis", BASES).orElse(EntryBasis.ACT);
+    Optional<EventTime> happened = form.optionalWhen("happened");
+    Optional<String> why = form.optionalNarrative("why");
+    return new CommandOptions(basis, happened, why, Optional.empty(), Optional.empty());
+  }
+
+  /** Rejects a command that needs optimistic locking if no {@code If-Match} was sent. */
+  public static CommandOptions checkIfMatchPresent(Command command, CommandOptions terms) {
+    if (command.requiresVersionCheck()
+        && !IF_MATCH_OPTIONAL.contains(command.getClass())
+        && terms.seen().isEmpty()) {
+      throw tagNeeded();
+    }
+    return terms;
+  }
+
+  /** Returns the ETag in {@code If-Match}, rejecting the request if there is none. */
+  public String requireIfMatch() {
+    return ifMatch().orElseThrow(CommandOptionsParser::tagNeeded);
+  }
+
+  private static ProblemException tagNeeded() {
+    return new ProblemException(
+        Problem.of(
+            ProblemType.TAG_NEEDED,
+            "This rests on what you saw. Read it first and send its ETag as “If-Match”. Nothing"
+                + " was recorded."));
+  }
+
+  private Optional<String> ifMatch() {
+    return header(HttpHeaders.IF_MATCH).map(CommandOptionsParser::tag);
+  }
+
+  private static String tag(String header) {
+    Matcher tag = TAG.matcher(header);
+    if (!tag.matches()) {
+      throw InvalidRequestException.of(
+          "If-Match", "“If-Match” takes one ETag as it was answered, in quotation marks.");
+    }
+    return tag.group(1);
+  }
+
+  private Optional<String> idempotencyKey() {
+    Optional<String> key = header("Idempotency-Key");
+    if (key.isPresent() && !IdempotencyKey.isValid(key.get())) {
+      throw InvalidRequestException.of(
+          "Idempotency-Key",
+          "“Idempotency-Key” takes 8 to 80 letters, digits or signs without spaces.");
+    }
+    return key;
+  }
+
+  private Optional<String> header(String name) {
+    return Optional.ofNullable(headers.getHeaderString(name)).map(String::strip);
+  }
+}

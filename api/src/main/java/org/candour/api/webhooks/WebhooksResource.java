@@ -1,0 +1,103 @@
+package org.candour.api.webhooks;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.CommandOptionsParser;
+import org.candour.api.filter.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.webhooks.WebhookService;
+
+/** REST endpoint with which the business unit manages webhooks ({@code /callbacks}). */
+@Path("partnerships/{partnership}/callbacks")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class WebhooksResource {
+  /** Maximum length of a webhook URL, which exceeds that of ordinary text fields. */
+  private static final int MAX_URL_LENGTH = 2_000;
+
+  @Inject ApiCallerResolver callers;
+  @Inject WebhookService callbacks;
+
+  /** Lists the webhooks and failed deliveries. */
+  @GET
+  public WebhooksResponse list(@PathParam("partnership") String partnership) {
+    return callbacks
+        .view(callers.tenantUser(partnership))
+        .map(WebhooksResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Registers a webhook. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response register(
+      @PathParam("partnership") String partnership,
+      JsonRequest form,
+      @Context HttpHeaders headers) {
+    Command.TellProgram command =
+        new Command.TellProgram(form.longText("address", MAX_URL_LENGTH), form.texts("kinds"));
+    form.validate();
+    return execute(partnership, command, headers, Response.Status.CREATED);
+  }
+
+  /** Rotates a webhook's secret. */
+  @POST
+  @Path("{callback}/secret")
+  public Response rotateSecret(
+      @PathParam("partnership") String partnership,
+      @PathParam("callback") String callback,
+      @Context HttpHeaders headers) {
+    return execute(
+        partnership, new Command.RenewCallbackSecret(callback), headers, Response.Status.OK);
+  }
+
+  /** Removes a webhook. */
+  @POST
+  @Path("{callback}/end")
+  public Response remove(
+      @PathParam("partnership") String partnership,
+      @PathParam("callback") String callback,
+      @Context HttpHeaders headers) {
+    return execute(
+        partnership, new Command.TellProgramNoMore(callback), headers, Response.Status.OK);
+  }
+
+  /** Retries a failed delivery. */
+  @POST
+  @Path("again")
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response redeliver(
+      @PathParam("partnership") String partnership,
+      JsonRequest form,
+      @Context HttpHeaders headers) {
+    Command.TellProgramAgain command = new Command.TellProgramAgain(form.text("change"));
+    form.validate();
+    return execute(partnership, command, headers, Response.Status.OK);
+  }
+
+  private Response execute(
+      String partnership,
+      Command.OnCallbacks command,
+      HttpHeaders headers,
+      Response.Status status) {
+    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    return OutcomeResponses.withoutETag(
+        callbacks.execute(callers.tenantUser(partnership), command, terms),
+        status,
+        WebhooksResponse::of);
+  }
+}

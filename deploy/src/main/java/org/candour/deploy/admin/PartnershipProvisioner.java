@@ -1,0 +1,151 @@
+package org.candour.deploy.admin;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import org.candour.application.admin.TenantProvisioner;
+import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredPartnership;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.proof.ByteString;
+
+/**
+ * Provisions a partnership: its row, its bundled framework, a working calendar with no closures,
+ * and its first people. Anything that already exists is left unchanged.
+ */
+@ApplicationScoped
+public class PartnershipProvisioner {
+  private static final Logger LOG = Logger.getLogger(PartnershipProvisioner.class.getName());
+
+  private final Store store;
+  private final PolicyTextService policies;
+  private final InstantSource clock;
+  private final InitialAppointmentService first;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected PartnershipProvisioner() {
+    this.store = null;
+    this.policies = null;
+    this.clock = null;
+    this.first = null;
+  }
+
+  @Inject
+  public PartnershipProvisioner(
+      Store store,
+      PolicyTextService policies,
+      InstantSource clock,
+      InitialAppointmentService first) {
+    this.store = store;
+    this.policies = policies;
+    this.clock = clock;
+    this.first = first;
+  }
+
+  /** For use outside the application server, in tests and commands. */
+  public PartnershipProvisioner(Store store, PolicyTextService policies, InstantSource clock) {
+    this(
+        store,
+        policies,
+        clock,
+        new InitialAppointmentService(store, new ReferenceDataCache(policies), clock));
+  }
+
+  /** Returns the partnerships that have a bundled framework. */
+  public Set<PartnershipId> bundled() {
+    return policies.bundled().keySet().stream()
+        .map(PartnershipId::new)
+        .collect(Collectors.toCollection(() -> new TreeSet<>(BY_ID)));
+  }
+
+  /** Returns the partnerships already provisioned. */
+  public List<PartnershipId> all() {
+    return store.inTransactionWithRetry(tx -> tx.partnerships().all()).stream()
+        .map(StoredPartnership::id)
+        .toList();
+  }
+
+  private static final Comparator<PartnershipId> BY_ID = Comparator.comparing(PartnershipId::value);
+
+  /** Returns the partnership's bundled framework. */
+  public Framework framework(PartnershipId partnership) {
+    return policies.framework(text(partnership));
+  }
+
+  private ByteString text(PartnershipId partnership) {
+    return Optional.ofNullable(policies.bundled().get(partnership.value()))
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "No framework is shipped for “"
+                        + partnership
+                        + "”. There is one for: "
+                        + String.join(", ", new TreeSet<>(policies.bundled().keySet()))
+                        + "."));
+  }
+
+  /** Provisions the partnership unless it exists. Returns true if it was created. */
+  public boolean open(PartnershipId partnership) {
+    ByteString text = text(partnership);
+    Framework framework = policies.framework(text);
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
+    return store.inTransactionWithRetry(
+        tx -> {
+          boolean open = tx.partnerships().find(partnership).isPresent();
+          if (!open) {
+            TenantProvisioner.open(tx, partnership, framework, text, now);
+          }
+          return !open;
+        });
+  }
+
+  /**
+   * Makes the configured appointments from today, or from the framework's start date if later.
+   * Applies only while the partnership has no administrator, and never appoints a person twice.
+   */
+  public boolean appoint(PartnershipId partnership, List<InitialAppointment> holders) {
+    LocalDate today = LondonTime.dayOf(clock.instant());
+    LocalDate begins = framework(partnership).inForceFrom();
+    return appoint(partnership, holders, begins.isAfter(today) ? begins : today);
+  }
+
+  /** Makes the configured appointments from the given date. */
+  public boolean appoint(
+      PartnershipId partnership, List<InitialAppointment> holders, LocalDate from) {
+    return first.appoint(partnership, holders.stream().map(h -> h.firstFrom(from)).toList());
+  }
+
+  /**
+   * Writes into the journals the appointments that an earlier release kept without them. It leaves
+   * every policy alone: a newer bundled version is only offered, as a draft.
+   */
+  public void upgrade() {
+    all().forEach(this::upgrade);
+  }
+
+  /** Catches errors, so that a framework that no longer loads affects only its own partnership. */
+  private void upgrade(PartnershipId partnership) {
+    try {
+      first.backfillJournal(partnership);
+    } catch (IllegalArgumentException e) {
+      LOG.log(Level.SEVERE, e, () -> "the framework of " + partnership + " does not load");
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package org.candour.deploy.audittrail;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.candour.proof.SigningKey;
+import org.candour.proof.TreeHeadDirectory;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * Produces the tree head signing key and the directory that stores heads outside the database, from
+ * {@code candour.heads.key} and {@code candour.heads.folder}. The launcher sets both, generating a
+ * key if none is configured.
+ */
+@ApplicationScoped
+public class TreeHeadSigningConfig {
+  private final Config config;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected TreeHeadSigningConfig() {
+    this.config = null;
+  }
+
+  @Inject
+  public TreeHeadSigningConfig(Config config) {
+    this.config = config;
+  }
+
+  @Produces
+  @Singleton
+  SigningKey key() {
+    Path file = Path.of(config.getValue("candour.heads.key", String.class));
+    SigningKey key;
+    try {
+      key = SigningKey.ofPem(Files.readString(file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (!key.isConsistent()) {
+      throw new IllegalStateException("what " + file + " signs does not hold under its own key");
+    }
+    return key;
+  }
+
+  @Produces
+  @Singleton
+  TreeHeadDirectory folder() {
+    return new TreeHeadDirectory(Path.of(config.getValue("candour.heads.folder", String.class)));
+  }
+}

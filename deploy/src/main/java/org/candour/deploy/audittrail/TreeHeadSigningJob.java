@@ -1,0 +1,120 @@
+package org.candour.deploy.audittrail;
+
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.candour.application.audittrail.RestoreRecovery;
+import org.candour.application.audittrail.TreeHeadSigner;
+import org.candour.application.store.Store;
+import org.candour.domain.tenancy.PartnershipId;
+import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Background job that signs every partnership's tree head every {@code candour.heads.seconds}, on
+ * one node at a time. The first run is soon after startup, to close any gap.
+ *
+ * <p>Correctness does not depend on the lease: if two nodes sign at once, one gets a write conflict
+ * on the counter.
+ */
+@ApplicationScoped
+public class TreeHeadSigningJob {
+  private static final Logger LOG = Logger.getLogger(TreeHeadSigningJob.class.getName());
+  private static final String LEASE = "signed-heads";
+  private static final long INITIAL_DELAY_SECONDS = 5;
+
+  private final String node = UUID.randomUUID().toString();
+  private final Instant begun = Instant.now();
+  private final Store store;
+  private final TreeHeadSigner heads;
+  private final RestoreRecovery restore;
+  private final Duration interval;
+
+  @Resource @Nullable ManagedScheduledExecutorService executor;
+  private @Nullable ScheduledFuture<?> rounds;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected TreeHeadSigningJob() {
+    this.store = null;
+    this.heads = null;
+    this.restore = null;
+    this.interval = null;
+  }
+
+  @Inject
+  public TreeHeadSigningJob(
+      Store store, TreeHeadSigner heads, RestoreRecovery restore, Config config) {
+    this.store = store;
+    this.heads = heads;
+    this.restore = restore;
+    this.interval = Duration.ofSeconds(config.getValue("candour.heads.seconds", Long.class));
+  }
+
+  void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
+    rounds =
+        Optional.ofNullable(executor)
+            .orElseThrow()
+            .scheduleWithFixedDelay(
+                this::runOnce, INITIAL_DELAY_SECONDS, interval.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  @PreDestroy
+  void stop() {
+    Optional.ofNullable(rounds).ifPresent(r -> r.cancel(false));
+  }
+
+  /** Runs once. Any failure is retried in the next run. */
+  private void runOnce() {
+    try {
+      if (!restore.isPending() && mayRun()) {
+        heads.partnerships().forEach(this::sign);
+      }
+    } catch (RuntimeException e) {
+      LOG.log(Level.SEVERE, "no heads were signed in this round", e);
+    }
+  }
+
+  /**
+   * Proceeds without the lease for one lease period after startup, because the previous process may
+   * still hold it.
+   */
+  private boolean mayRun() {
+    // 1.5 times the interval: the holder keeps the lease, and another node soon takes over if it
+    // fails
+    Duration lease = interval.plus(interval.dividedBy(2));
+    boolean ours = store.inTransactionWithRetry(tx -> tx.leases().tryLease(LEASE, node, lease));
+    return ours || Instant.now().isBefore(begun.plus(lease));
+  }
+
+  private void sign(PartnershipId partnership) {
+    try {
+      heads
+          .signIfChanged(partnership)
+          .refused()
+          .ifPresent(
+              why ->
+                  LOG.severe(
+                      () ->
+                          "The head of "
+                              + partnership
+                              + " was not signed: "
+                              + why
+                              + ". Check the record with “java -jar candour.jar verify”."));
+    } catch (RuntimeException e) {
+      LOG.log(Level.SEVERE, e, () -> "the head of " + partnership + " could not be signed");
+    }
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Webhook delivery inside the application server: the background job and its HTTP client. May
- * depend on application services and startup code.
- */
-@NullMarked
-package org.candour.deploy.callbacks;
-
-import org.jspecify.annotations.NullMarked;

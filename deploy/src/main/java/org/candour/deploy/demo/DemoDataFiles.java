@@ -1,0 +1,28 @@
+package org.candour.deploy.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import org.candour.api.json.JsonSerialisation;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/** Reads the demo's YAML data files. */
+final class DemoDataFiles {
+  private DemoDataFiles() {}
+
+  /** Reads {@code demonstration/NAME.yaml} from the classpath. */
+  static JsonNode read(String name) {
+    try (InputStream yaml =
+        DemoDataFiles.class.getResourceAsStream("/demonstration/" + name + ".yaml")) {
+      if (yaml == null) {
+        return JsonSerialisation.MAPPER.createArrayNode();
+      }
+      Object read = new Load(LoadSettings.builder().build()).loadFromInputStream(yaml);
+      return JsonSerialisation.MAPPER.valueToTree(read);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package org.candour.deploy.demo;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.IncomingFile;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackTarget;
+import org.candour.document.pdf.DocxWriter;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.PdfPrinter;
+import org.candour.document.xlsx.SpreadsheetColumn;
+import org.candour.document.xlsx.SpreadsheetWriter;
+
+/** Generates small files for demo cases, in the formats that agencies really send. */
+@ApplicationScoped
+public class DemoDocumentGenerator implements DemoDocuments {
+  private static final String MARKING = "INVENTED, FOR A DEMONSTRATION";
+  private static final int WIDTH = 30;
+
+  private final AttachmentService attachments;
+  private final PackService packs;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected DemoDocumentGenerator() {
+    this.attachments = null;
+    this.packs = null;
+  }
+
+  @Inject
+  public DemoDocumentGenerator(AttachmentService attachments, PackService packs) {
+    this.attachments = attachments;
+    this.packs = packs;
+  }
+
+  @Override
+  public void attach(TenantUser who, AttachmentTarget where, String name, List<List<String>> rows) {
+    try {
+      IncomingFile file = new IncomingFile(name, new ByteArrayInputStream(generate(name, rows)));
+      DemoScriptRunner.requireSuccess(attachments.attach(who, where, file, CommandOptions.now()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void pack(TenantUser who, PackTarget of) {
+    DemoScriptRunner.requireSuccess(packs.make(who, of));
+  }
+
+  static byte[] generate(String name, List<List<String>> rows) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    if (name.endsWith(".xlsx")) {
+      SpreadsheetWriter.write(out, book -> book.sheet("Invented", columns(rows), sheet(rows)));
+    } else if (name.endsWith(".docx")) {
+      new DocxWriter().write(paper(name, rows), out);
+    } else {
+      new PdfPrinter().print(paper(name, rows), out);
+    }
+    return out.toByteArray();
+  }
+
+  private static List<SpreadsheetColumn> columns(List<List<String>> rows) {
+    return rows.get(0).stream().map(heading -> SpreadsheetColumn.text(heading, WIDTH)).toList();
+  }
+
+  private static SpreadsheetWriter.Rows sheet(List<List<String>> rows) {
+    return sheet -> {
+      for (List<String> row : rows.subList(1, rows.size())) {
+        sheet.row(row.toArray());
+      }
+    };
+  }
+
+  private static GeneratedPaper paper(String name, List<List<String>> rows) {
+    return new GeneratedPaper(
+        name.replaceFirst("\\.[a-z]+$", ""),
+        MARKING,
+        rows.stream().<Passage>map(row -> new Passage.Words(String.join(" ", row))).toList());
+  }
+}

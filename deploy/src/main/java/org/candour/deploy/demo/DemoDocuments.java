@@ -1,0 +1,21 @@
+package org.candour.deploy.demo;
+
+import java.util.List;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.packs.PackTarget;
+
+/** Adds attachments and packs to demo cases. Unlike journal entries, these need file storage. */
+public interface DemoDocuments {
+  /**
+   * Generates a file and attaches it.
+   *
+   * @param name the file name, whose extension selects the format: .pdf, .docx or .xlsx
+   * @param rows the content: one single-cell row per paragraph or, for a workbook, a header row
+   *     followed by data rows
+   */
+  void attach(TenantUser who, AttachmentTarget where, String name, List<List<String>> rows);
+
+  /** Requests a pack, which is built in the background. */
+  void pack(TenantUser who, PackTarget of);
+}

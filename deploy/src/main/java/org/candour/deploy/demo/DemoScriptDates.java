@@ -1,0 +1,60 @@
+package org.candour.deploy.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
+
+/**
+ * Resolves relative dates in a demo script: {@code T-3} is three working days before the first
+ * start, and {@code T+2 10:00} is 10:00 London time two working days after it.
+ */
+record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
+  private static final Pattern RELATIVE = Pattern.compile("T([+-]\\d{1,3})(?: (\\d\\d:\\d\\d))?");
+
+  /** Returns the line with all relative dates and variables substituted. */
+  JsonNode resolve(JsonNode line, Map<String, String> named) {
+    if (line instanceof ObjectNode object) {
+      ObjectNode copy = object.objectNode();
+      object.properties().forEach(e -> copy.set(e.getKey(), resolve(e.getValue(), named)));
+      return copy;
+    }
+    if (line instanceof ArrayNode array) {
+      ArrayNode copy = array.arrayNode();
+      array.forEach(e -> copy.add(resolve(e, named)));
+      return copy;
+    }
+    return line.isTextual() ? TextNode.valueOf(text(line.textValue(), named)) : line;
+  }
+
+  private String text(String text, Map<String, String> named) {
+    Matcher relative = RELATIVE.matcher(text);
+    if (relative.matches()) {
+      LocalDate day = workingDays(Integer.parseInt(relative.group(1)));
+      return relative.group(2) == null
+          ? day.toString()
+          : day.atTime(LocalTime.parse(relative.group(2)))
+              .atZone(LondonTime.LONDON)
+              .toInstant()
+              .toString();
+    }
+    return text.startsWith("$") ? named.getOrDefault(text, text) : text;
+  }
+
+  private LocalDate workingDays(int count) {
+    LocalDate day = today;
+    int step = count < 0 ? -1 : 1;
+    for (int left = Math.abs(count); left > 0; ) {
+      day = day.plusDays(step);
+      left -= calendar.isWorkingDay(day) ? 1 : 0;
+    }
+    return day;
+  }
+}

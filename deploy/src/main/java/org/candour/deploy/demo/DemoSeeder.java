@@ -1,0 +1,191 @@
+package org.candour.deploy.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.people.PeopleView;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.deploy.admin.InitialAppointment;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.eclipse.microprofile.config.Config;
+
+/** Seeds every bundled partnership with demo users and cases at first start. */
+@ApplicationScoped
+public class DemoSeeder {
+  private static final Logger LOG = Logger.getLogger(DemoSeeder.class.getName());
+
+  private final Config config;
+  private final PartnershipProvisioner opening;
+  private final Casework casework;
+  private final DemoDocuments files;
+  private final InstantSource clock;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected DemoSeeder() {
+    this.config = null;
+    this.opening = null;
+    this.casework = null;
+    this.files = null;
+    this.clock = null;
+  }
+
+  @Inject
+  public DemoSeeder(
+      Config config,
+      PartnershipProvisioner opening,
+      Casework casework,
+      DemoDocuments files,
+      InstantSource clock) {
+    this.config = config;
+    this.opening = opening;
+    this.casework = casework;
+    this.files = files;
+    this.clock = clock;
+  }
+
+  /**
+   * Returns whether demo mode is on. Throws if it is enabled together with an external database.
+   */
+  public boolean isEnabled() {
+    boolean on = config.getOptionalValue("candour.demonstration", Boolean.class).orElse(false);
+    if (on && config.getOptionalValue("candour.db.url", String.class).isPresent()) {
+      throw new IllegalStateException(
+          "A demonstration lets anyone sign in as anyone, so it does not start while"
+              + " candour.db.url is set.");
+    }
+    return on;
+  }
+
+  /** Opens and seeds the bundled partnerships that do not exist yet. */
+  public void open() {
+    opening.bundled().stream().filter(opening::open).forEach(this::seed);
+  }
+
+  private void seed(PartnershipId partnership) {
+    appoint(partnership, holders(partnership));
+    runScripts(partnership)
+        .forEach(why -> LOG.warning(() -> "an invented case ends early: " + why));
+    addContactDetails(partnership, holders(partnership));
+  }
+
+  /** Gives each user an example email address and adds one pending invitation. */
+  private void addContactDetails(PartnershipId partnership, List<InitialAppointment> holders) {
+    Set<String> running = opening.framework(partnership).running();
+    InitialAppointment manager =
+        holders.stream()
+            .filter(holder -> holder.holding().filter(running::contains).isPresent())
+            .findFirst()
+            .orElseThrow();
+    TenantUser by = new TenantUser(partnership, manager.person());
+    Map<PersonId, String> names = new LinkedHashMap<>();
+    holders.forEach(holder -> names.put(holder.person(), holder.name()));
+    names.forEach(
+        (person, name) ->
+            execute(
+                by,
+                new Command.NamePerson(
+                    person, name, Optional.of(person.value() + "@example.org"))));
+    String agency = manager.agency();
+    execute(
+        by,
+        new Command.InvitePerson(
+            "Nora Blake",
+            "nora.blake@example.org",
+            Optional.of("01632 960 001"),
+            agency,
+            new WorksFor(agency),
+            LondonTime.dayOf(clock.instant()),
+            Optional.empty(),
+            Map.of(),
+            true));
+  }
+
+  /** Appoints the administrators first, then has one of them make all other appointments. */
+  private void appoint(PartnershipId partnership, List<InitialAppointment> holders) {
+    Framework framework = opening.framework(partnership);
+    Set<String> running = framework.running();
+    List<InitialAppointment> first =
+        holders.stream().filter(h -> h.holding().filter(running::contains).isPresent()).toList();
+    opening.appoint(partnership, first, framework.inForceFrom());
+    Set<PersonId> known =
+        first.stream().map(InitialAppointment::person).collect(Collectors.toSet());
+    for (InitialAppointment holder : holders) {
+      if (!first.contains(holder)) {
+        TenantUser by = new TenantUser(partnership, another(first, holder));
+        if (known.add(holder.person())) {
+          execute(by, new Command.NamePerson(holder.person(), holder.name()));
+        }
+        execute(by, holder.toCommand(framework.inForceFrom()));
+      }
+    }
+  }
+
+  private static PersonId another(List<InitialAppointment> first, InitialAppointment holder) {
+    return first.stream()
+        .map(InitialAppointment::person)
+        .filter(person -> !person.equals(holder.person()))
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException(holder.name() + " cannot appoint themself"));
+  }
+
+  private void execute(TenantUser by, Command.OnPeople command) {
+    Outcome<PeopleView> outcome = casework.people().execute(by, command, CommandOptions.now());
+    if (outcome instanceof Outcome.Refused<PeopleView> refused) {
+      throw new IllegalStateException(
+          by.partnership()
+              + ", "
+              + command
+              + ": "
+              + refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" ")));
+    }
+  }
+
+  /**
+   * Runs all of a partnership's demo case scripts again. Returns a reason for each one that stopped
+   * early.
+   */
+  public List<String> runScripts(PartnershipId partnership) {
+    Framework framework = opening.framework(partnership);
+    DemoScriptDates days =
+        new DemoScriptDates(
+            LondonTime.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));
+    List<String> endedEarly = new ArrayList<>();
+    for (JsonNode invented : DemoDataFiles.read(partnership.value())) {
+      try {
+        new DemoScriptRunner(casework, files, partnership, framework, days)
+            .run(invented.path("lines"));
+      } catch (IllegalStateException e) {
+        endedEarly.add(invented.path("what").asText() + ": " + e.getMessage());
+      }
+    }
+    return endedEarly;
+  }
+
+  private static List<InitialAppointment> holders(PartnershipId partnership) {
+    return DemoUser.all().stream()
+        .filter(i -> i.partnership().equals(partnership))
+        .flatMap(i -> i.holds().stream())
+        .toList();
+  }
+}

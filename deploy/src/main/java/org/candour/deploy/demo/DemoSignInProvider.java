@@ -1,0 +1,96 @@
+package org.candour.deploy.demo;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.api.auth.TokenIssuer;
+import org.candour.application.Casework;
+import org.candour.application.command.TenantUser;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.http.DemoSignIns;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * Supplies the demo users and issues API tokens for them, which are verified like any other. Has no
+ * users outside demo mode.
+ */
+@ApplicationScoped
+public class DemoSignInProvider implements DemoSignIns {
+  private final Config config;
+  private final DemoSeeder demonstration;
+  private final Casework casework;
+  private final InstantSource clock;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected DemoSignInProvider() {
+    this.config = null;
+    this.demonstration = null;
+    this.casework = null;
+    this.clock = null;
+  }
+
+  @Inject
+  public DemoSignInProvider(
+      Config config, DemoSeeder demonstration, Casework casework, InstantSource clock) {
+    this.config = config;
+    this.demonstration = demonstration;
+    this.casework = casework;
+    this.clock = clock;
+  }
+
+  @Override
+  public boolean demonstration() {
+    return demonstration.isEnabled();
+  }
+
+  @Override
+  public List<Person> people() {
+    return demonstration()
+        ? Stream.concat(
+                DemoUser.all().stream().flatMap(i -> toPerson(i).stream()),
+                DemoServiceUsers.all().stream())
+            .toList()
+        : List.of();
+  }
+
+  private Optional<Person> toPerson(DemoUser invented) {
+    return casework
+        .partnerships()
+        .resolveCaller(new TenantUser(invented.partnership(), invented.person()))
+        .map(
+            caller ->
+                new Person(
+                    invented.person().value(),
+                    caller.name(),
+                    String.join(", ", caller.capacities()),
+                    invented.partnership().value(),
+                    caller.framework().name()));
+  }
+
+  @Override
+  public boolean isDemoUser(String personId) {
+    return demonstration()
+        && Stream.concat(
+                DemoUser.all().stream().map(i -> i.person().value()),
+                DemoServiceUsers.all().stream().map(Person::id))
+            .anyMatch(personId::equals);
+  }
+
+  @Override
+  public Optional<String> tokenFor(String personId) {
+    return isDemoUser(personId)
+        ? Optional.of(issuer().issue(new PersonId(personId), clock.instant()))
+        : Optional.empty();
+  }
+
+  private TokenIssuer issuer() {
+    return new TokenIssuer(
+        config.getValue("candour.demonstration.signing-key", String.class),
+        config.getValue("mp.jwt.verify.issuer", String.class),
+        config.getValue("mp.jwt.verify.audiences", String.class));
+  }
+}

@@ -1,0 +1,81 @@
+package org.candour.deploy.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.candour.deploy.admin.InitialAppointment;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+
+/** A demo user and their roles in one partnership. */
+record DemoUser(
+    PartnershipId partnership, PersonId person, String name, List<InitialAppointment> holds) {
+  DemoUser {
+    holds = List.copyOf(holds);
+  }
+
+  /** Returns all demo users in data file order. */
+  static List<DemoUser> all() {
+    List<DemoUser> all = new ArrayList<>();
+    for (JsonNode partnership : DemoDataFiles.read("people")) {
+      PartnershipId id = new PartnershipId(partnership.path("partnership").asText());
+      partnership.path("people").forEach(personNode -> all.add(of(id, personNode)));
+    }
+    return List.copyOf(all);
+  }
+
+  private static DemoUser of(PartnershipId partnership, JsonNode personNode) {
+    PersonId person = new PersonId(personNode.path("id").asText());
+    String name = personNode.path("name").asText();
+    String agency = personNode.path("agency").asText();
+    Stream<InitialAppointment> held =
+        Stream.of(
+                texts(personNode, "posts")
+                    .map(post -> InitialAppointment.ofPost(person, name, agency, post)),
+                texts(personNode, "seats").map(s -> seat(person, name, agency, "seat", s)),
+                texts(personNode, "deputises for")
+                    .map(s -> seat(person, name, agency, "deputy", s)))
+            .flatMap(s -> s)
+            .map(h -> withDeclarations(h, personNode.path("declares")));
+    return new DemoUser(partnership, person, name, held.toList());
+  }
+
+  private static InitialAppointment seat(
+      PersonId person, String name, String agency, String kind, String bodyAndSeat) {
+    int slash = bodyAndSeat.indexOf('/');
+    return new InitialAppointment(
+        person,
+        name,
+        agency,
+        kind,
+        Optional.of(bodyAndSeat.substring(0, slash)),
+        Optional.of(bodyAndSeat.substring(slash + 1)),
+        Map.of());
+  }
+
+  /** Returns a copy of the appointment with the person's yes/no declarations. */
+  private static InitialAppointment withDeclarations(InitialAppointment holder, JsonNode declares) {
+    Map<String, Value> declared = new HashMap<>();
+    declares
+        .properties()
+        .forEach(e -> declared.put(e.getKey(), new Value.YesNo(e.getValue().asBoolean())));
+    return new InitialAppointment(
+        holder.person(),
+        holder.name(),
+        holder.agency(),
+        holder.kind(),
+        holder.body(),
+        holder.holding(),
+        declared);
+  }
+
+  private static Stream<String> texts(JsonNode personNode, String name) {
+    return StreamSupport.stream(personNode.path(name).spliterator(), false).map(JsonNode::asText);
+  }
+}

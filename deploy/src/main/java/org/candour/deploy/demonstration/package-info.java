@@ -1,9 +1,0 @@
-/**
- * Demo mode: demo users and cases, loaded from data files and written through the normal command
- * path. May depend on the REST API's request parsers and token issuer, framework configuration, the
- * platform core and partnership provisioning.
- */
-@NullMarked
-package org.candour.deploy.demonstration;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,140 @@
+package org.candour.deploy.jobs;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.audittrail.RestoreRecovery;
+import org.candour.application.store.WriteConflictException;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.deploy.demo.DemoSeeder;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * Runs at every start: provisions the configured partnerships that do not exist yet and starts
+ * background jobs. In demo mode it provisions all bundled partnerships with demo users and cases.
+ */
+@ApplicationScoped
+public class StartupInitialiser {
+  private static final Logger LOG = Logger.getLogger(StartupInitialiser.class.getName());
+  private static final int MAX_ATTEMPTS = 5;
+
+  private final Config config;
+  private final PartnershipProvisioner opening;
+  private final DemoSeeder demonstration;
+  private final HourlyMaintenanceJob hourly;
+  private final BackgroundWorkJob backgroundWork;
+  private final Casework casework;
+  private final RestoreRecovery restore;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected StartupInitialiser() {
+    this.config = null;
+    this.opening = null;
+    this.demonstration = null;
+    this.hourly = null;
+    this.backgroundWork = null;
+    this.casework = null;
+    this.restore = null;
+  }
+
+  @Inject
+  public StartupInitialiser(
+      Config config,
+      PartnershipProvisioner opening,
+      DemoSeeder demonstration,
+      HourlyMaintenanceJob hourly,
+      BackgroundWorkJob behind,
+      Casework casework,
+      RestoreRecovery restore) {
+    this.config = config;
+    this.opening = opening;
+    this.demonstration = demonstration;
+    this.hourly = hourly;
+    this.backgroundWork = behind;
+    this.casework = casework;
+    this.restore = restore;
+  }
+
+  void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
+    if (restore.recover()) {
+      LOG.info("the database was restored from a backup; the record says so");
+    }
+    opening.upgrade();
+    if (demonstration.isEnabled()) {
+      demonstration.open();
+    } else {
+      provisionWithRetry();
+    }
+    opening.all().forEach(this::backfillCaseAccess);
+    hourly.start();
+    backgroundWork.start();
+  }
+
+  /**
+   * Backfills the case access projection used by lists, for cases created by an earlier release.
+   */
+  private void backfillCaseAccess(PartnershipId partnership) {
+    try {
+      int cases = casework.partnerships().backfillCaseProjections(partnership);
+      if (cases > 0) {
+        LOG.info(() -> "derived for " + partnership + " who may open " + cases + " cases");
+      }
+    } catch (RuntimeException e) {
+      // an unreadable framework in one partnership must not stop the others
+      LOG.log(Level.SEVERE, "who may open the cases of " + partnership + " was not derived", e);
+    }
+  }
+
+  /**
+   * Retries on a write conflict with another node that is starting, because provisioning takes
+   * longer than the usual transaction retry window. Provisioning is idempotent.
+   */
+  private void provisionWithRetry() {
+    for (int left = MAX_ATTEMPTS; left > 1; left--) {
+      try {
+        provisionConfigured();
+        return;
+      } catch (WriteConflictException e) {
+        LOG.log(Level.FINE, "another node was first", e);
+      }
+    }
+    provisionConfigured();
+  }
+
+  private void provisionConfigured() {
+    list("candour.partnerships").stream()
+        .map(PartnershipId::new)
+        .filter(opening::open)
+        .forEach(partnership -> LOG.info(() -> "opened " + partnership));
+    list("candour.operators").stream()
+        .map(InitialAdministrator::of)
+        .collect(Collectors.groupingBy(InitialAdministrator::partnership))
+        .forEach(this::appoint);
+  }
+
+  private void appoint(PartnershipId partnership, List<InitialAdministrator> operators) {
+    Framework framework = opening.framework(partnership);
+    if (opening.appoint(
+        partnership,
+        operators.stream()
+            .map(initialAdministrator -> initialAdministrator.toAppointment(framework))
+            .toList())) {
+      LOG.info(() -> "appointed the first people of " + partnership);
+    }
+  }
+
+  private List<String> list(String name) {
+    Optional<List<String>> values = config.getOptionalValues(name, String.class);
+    return values.orElse(List.of()).stream().map(String::strip).filter(v -> !v.isEmpty()).toList();
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Provisions partnerships: their database rows, framework, calendar and first appointments. May
- * depend on framework configuration and the platform core.
- */
-@NullMarked
-package org.candour.deploy.opening;
-
-import org.jspecify.annotations.NullMarked;

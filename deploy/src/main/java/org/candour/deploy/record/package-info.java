@@ -1,8 +1,0 @@
-/**
- * Signing of tree heads inside the application server: the key, the external head directory and the
- * background job. May depend on application services and the audit proof code.
- */
-@NullMarked
-package org.candour.deploy.record;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Startup tasks and periodic background jobs, running inside the application server. */
-@NullMarked
-package org.candour.deploy.start;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,66 @@
+package org.candour.deploy.webhooks;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.candour.application.webhooks.WebhookFailure;
+import org.candour.application.webhooks.WebhookMessage;
+import org.candour.application.webhooks.WebhookOutbox;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * One run of the webhook delivery job.
+ *
+ * @param service the public URL of this service
+ */
+record WebhookDeliveryRun(WebhookOutbox outgoing, WebhookHttpClient request, URI service) {
+  private static final Logger LOG = Logger.getLogger(WebhookDeliveryRun.class.getName());
+  private static final int FIRST_SUCCESS_STATUS = 200;
+  private static final int FIRST_REDIRECT_STATUS = 300;
+
+  /**
+   * The limit on deliveries per partnership per run, so that a large backlog does not delay the
+   * others.
+   */
+  private static final int MAX_PER_PARTNERSHIP = 200;
+
+  void deliver(List<PartnershipId> partnerships) {
+    for (PartnershipId partnership : partnerships) {
+      try {
+        deliver(partnership);
+      } catch (RuntimeException e) {
+        LOG.log(Level.WARNING, e, () -> "no program could be told in " + partnership);
+      }
+    }
+  }
+
+  private void deliver(PartnershipId partnership) {
+    Optional<WebhookMessage> change = outgoing.next(partnership);
+    for (int attempts = 1; change.isPresent(); attempts++) {
+      deliver(change.get());
+      change = attempts < MAX_PER_PARTNERSHIP ? outgoing.next(partnership) : Optional.empty();
+    }
+  }
+
+  private void deliver(WebhookMessage change) {
+    String body = change.body(service);
+    try {
+      int status = request.post(change.address(), change.headers(body, Instant.now()), body);
+      if (status >= FIRST_SUCCESS_STATUS && status < FIRST_REDIRECT_STATUS) {
+        outgoing.markSent(change);
+      } else {
+        outgoing.markFailed(change, WebhookFailure.ofStatus(status));
+      }
+    } catch (WebhookHttpClient.PrivateAddressException inside) {
+      outgoing.markFailed(change, WebhookFailure.INSIDE);
+    } catch (IOException unreachable) {
+      // log only the class: the message may contain the URL, which may embed credentials
+      LOG.log(Level.FINE, "a program was not reached: {0}", unreachable.getClass().getName());
+      outgoing.markFailed(change, WebhookFailure.AWAY);
+    }
+  }
+}

@@ -1,0 +1,246 @@
+package org.candour.deploy.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.admin.InvitationLinkService;
+import org.candour.application.admin.InvitationLinkService.Standing;
+import org.candour.application.admin.NewPartnership;
+import org.candour.application.admin.NewPartnership.FirstAdministrator;
+import org.candour.application.admin.OperatorAccessService;
+import org.candour.application.admin.ServiceOperators;
+import org.candour.application.admin.TenantAdminService;
+import org.candour.application.admin.TenantSummary;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.crypto.IssuedInvitationLink;
+import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.people.AccountProfile;
+import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.Store;
+import org.candour.config.published.YamlPolicyTexts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PersonId;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("An operator of the service")
+class OperatorTest {
+  private static final Instant NOW = Instant.parse("2026-12-23T10:00:00Z");
+  private static final YamlPolicyTexts TEXTS = InstallationFixture.TEXTS;
+  private static final PersonId ROBIN = new PersonId("robin");
+  private static final PersonId JO = new PersonId("jo");
+  private static final ServiceOperators OPERATORS = new ServiceOperators(List.of("robin"));
+
+  private static InstallationFixture own;
+  private static Store store;
+
+  @BeforeAll
+  static void start() throws Exception {
+    own = InstallationFixture.start();
+    store = own.store();
+  }
+
+  @AfterAll
+  static void stop() {
+    own.close();
+  }
+
+  private static TenantAdminService service(Instant at) {
+    return new OperatorAccessService(OPERATORS, store, TEXTS, InstantSource.fixed(at))
+        .adminServiceFor(ROBIN)
+        .orElseThrow();
+  }
+
+  private static InvitationLinkService joining(Instant at) {
+    InstantSource clock = InstantSource.fixed(at);
+    ReferenceDataCache policies = new ReferenceDataCache(TEXTS);
+    return new InvitationLinkService(
+        store,
+        new InitialAppointmentService(store, policies, clock),
+        new RecurringDutyProjector(store, policies, clock),
+        OPERATORS,
+        new Casework(store, policies, clock),
+        clock);
+  }
+
+  private static Casework casework() {
+    return own.at(NOW);
+  }
+
+  private static NewPartnership called(String name) {
+    return new NewPartnership(
+        name,
+        "england-and-wales",
+        "children",
+        new FirstAdministrator("Jo Hartley", "council", "business-manager"));
+  }
+
+  private static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  private static Standing join(IssuedInvitationLink link, PersonId person, Instant at) {
+    return joining(at)
+        .join(link.partnership().value(), link.secret().value(), person, AccountProfile.UNKNOWN)
+        .standing();
+  }
+
+  @Test
+  void is_only_a_user_named_in_the_setting() {
+    OperatorAccessService operating =
+        new OperatorAccessService(OPERATORS, store, TEXTS, InstantSource.fixed(NOW));
+    assertTrue(operating.adminServiceFor(ROBIN).isPresent());
+    assertEquals(Optional.empty(), operating.adminServiceFor(JO));
+  }
+
+  @Test
+  void opens_a_partnership_whose_first_person_refers_a_case_at_once() {
+    IssuedInvitationLink link = done(service(NOW).open(called("Ashmere \"Safe\": Children & Co")));
+    assertEquals("ashmere-safe", link.partnership().value());
+    assertEquals(Standing.OPEN, join(link, JO, NOW));
+    TenantUser jo = new TenantUser(link.partnership(), JO);
+    Caller caller = casework().partnerships().caller(jo).orElseThrow();
+    assertEquals("Jo Hartley", caller.name());
+    assertEquals("Ashmere \"Safe\": Children & Co", caller.framework().name());
+    assertTrue(caller.runs());
+    CaseView first = done(refer(jo));
+    assertTrue(first.reference().endsWith("-2026-0001"), first.reference());
+  }
+
+  private static Outcome<CaseView> refer(TenantUser who) {
+    return casework()
+        .cases()
+        .refer(
+            who,
+            new Command.Refer(
+                "rapid-review",
+                "council",
+                Map.of("abuse", new Value.Choice("suspected"), "died", new Value.YesNo(true)),
+                Map.of()),
+            CommandOptions.now());
+  }
+
+  @Test
+  void is_told_everything_that_is_wrong_at_once() {
+    Outcome<IssuedInvitationLink> outcome =
+        service(NOW)
+            .open(
+                new NewPartnership(" ", "atlantis", "none", new FirstAdministrator("", "x", "y")));
+    assertEquals(
+        List.of("name", "region", "template", "person"),
+        ((Outcome.Refused<?>) assertInstanceOf(Outcome.Refused.class, outcome))
+            .reasons().stream().map(reason -> reason.field().orElse("")).toList());
+  }
+
+  @Test
+  void cannot_open_one_of_the_same_name_twice() {
+    done(service(NOW).open(called("Twinford")));
+    assertInstanceOf(Outcome.Refused.class, service(NOW).open(called("TWINFORD")));
+    assertEquals("twinford-2", done(service(NOW).open(called("Twinford!"))).partnership().value());
+    assertNotEquals("kent", done(service(NOW).open(called("Kent"))).partnership().value());
+  }
+
+  @Test
+  void makes_a_link_that_works_once() {
+    IssuedInvitationLink link = done(service(NOW).open(called("Onceborough")));
+    assertEquals(Standing.OPERATOR, join(link, ROBIN, NOW));
+    assertEquals(Standing.OPEN, join(link, JO, NOW));
+    assertEquals(Standing.USED, join(link, new PersonId("eve"), NOW));
+    assertEquals(Standing.USED, join(link, ROBIN, NOW));
+    TenantUser eve = new TenantUser(link.partnership(), new PersonId("eve"));
+    assertEquals(Optional.empty(), casework().partnerships().resolveCaller(eve));
+    assertInstanceOf(Outcome.NotFound.class, service(NOW).reissueLink(link.partnership()));
+  }
+
+  @Test
+  void admits_only_one_of_many_concurrent_users_of_a_link() throws Exception {
+    IssuedInvitationLink link = done(service(NOW).open(called("Rushmoor Edge")));
+    ExecutorService together = Executors.newFixedThreadPool(4);
+    try {
+      List<Callable<Standing>> all =
+          List.of("a", "b", "c", "d").stream()
+              .<Callable<Standing>>map(who -> () -> join(link, new PersonId(who), NOW))
+              .collect(Collectors.toList());
+      int in = 0;
+      for (Future<Standing> future : together.invokeAll(all)) {
+        in += future.get() == Standing.OPEN ? 1 : 0;
+      }
+      assertEquals(1, in);
+      assertEquals(
+          1, store.inTransaction(tx -> tx.appointments().people(link.partnership())).size());
+    } finally {
+      together.shutdown();
+    }
+  }
+
+  @Test
+  void makes_a_new_link_which_invalidates_the_previous_one() {
+    IssuedInvitationLink first = done(service(NOW).open(called("Newlinkham")));
+    Instant later = NOW.plus(Duration.ofDays(8));
+    assertEquals(Standing.ENDED, join(first, JO, later));
+    IssuedInvitationLink second = done(service(later).reissueLink(first.partnership()));
+    assertEquals(Standing.UNKNOWN, join(first, JO, later));
+    assertEquals(Standing.OPEN, join(second, JO, later));
+    assertEquals(Standing.UNKNOWN, joining(NOW).find("no-such", "secret").standing());
+  }
+
+  @Test
+  void closes_a_partnership_which_makes_it_read_only() {
+    IssuedInvitationLink link = done(service(NOW).open(called("Closeby")));
+    join(link, JO, NOW);
+    TenantUser jo = new TenantUser(link.partnership(), JO);
+    String reference = done(refer(jo)).reference();
+    assertTrue(done(service(NOW).close(link.partnership(), true)));
+    assertFalse(done(service(NOW).close(link.partnership(), true)));
+    int entries = casework().record().ofPartnership(jo).orElseThrow().stored().size();
+    Outcome<CaseView> refused = refer(jo);
+    assertTrue(refused.toString().contains("is closed"), refused::toString);
+    assertTrue(casework().cases().view(jo, reference).isPresent());
+    assertEquals(entries, casework().record().ofPartnership(jo).orElseThrow().stored().size());
+    done(service(NOW).close(link.partnership(), false));
+    done(refer(jo));
+  }
+
+  @Test
+  void sees_the_names_of_partnerships_but_has_no_access_to_them() {
+    IssuedInvitationLink link = done(service(NOW).open(called("Farview")));
+    TenantSummary tenantSummary =
+        service(NOW).all().stream()
+            .filter(summary -> summary.id().equals(link.partnership()))
+            .findFirst()
+            .orElseThrow();
+    assertEquals("Farview", tenantSummary.name());
+    assertEquals(
+        Optional.empty(),
+        casework().partnerships().caller(new TenantUser(link.partnership(), ROBIN)));
+    assertEquals(List.of(), casework().partnerships().of(ROBIN));
+  }
+}

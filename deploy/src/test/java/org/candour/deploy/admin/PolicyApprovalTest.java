@@ -1,0 +1,254 @@
+package org.candour.deploy.admin;
+
+import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
+import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
+import static org.candour.deploy.admin.PolicyEditingFixture.CAT;
+import static org.candour.deploy.admin.PolicyEditingFixture.done;
+import static org.candour.deploy.admin.PolicyEditingFixture.refused;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.audittrail.PeopleHistory;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.RevertingVersion;
+import org.candour.application.policy.TemplateView;
+import org.candour.application.policy.VersionView;
+import org.candour.application.policy.VersionView.Status;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.tenancy.PersonId;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A partnership changes its policy")
+class PolicyApprovalTest {
+  private static final LocalDate TOMORROW = LocalDate.of(2026, 12, 22);
+
+  private static InstallationFixture own;
+
+  @BeforeAll
+  static void start() throws Exception {
+    own = InstallationFixture.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    own.close();
+  }
+
+  @Test
+  void by_a_draft_that_a_second_person_approves_and_that_takes_effect_on_its_date() {
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(
+            own, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
+    DraftView draft = office.renamed();
+    assertFalse(draft.newest().changes().isEmpty(), "told in sentences");
+    VersionView waits = done(office.sent(draft, TOMORROW));
+    assertEquals(Status.WAITS, waits.stands());
+    assertEquals(Optional.empty(), office.versions().noApproverAdvice(office.who(ANN), waits));
+
+    Command.ApproveVersion approve = new Command.ApproveVersion(waits.version(), waits.sha256());
+    String self = refused(office.version(ANN, approve));
+    assertTrue(self.contains("somebody else approves it"), self);
+    String other =
+        refused(office.version(BEN, new Command.ApproveVersion(waits.version(), "00ff")));
+    assertTrue(other.contains("not the text that was sent"), other);
+
+    assertEquals(Status.SCHEDULED, done(office.version(BEN, approve)).stands());
+    assertEquals(waits.version() - 1, office.inForce(), "nothing changes before its day");
+    assertEquals(waits.version(), office.later(1).inForce());
+    VersionView published = office.later(1).version(waits.version());
+    assertEquals(waits.policy(), published.policy(), "exactly that text");
+    PeopleHistory history = office.casework().record().ofPartnership(office.who(ANN)).orElseThrow();
+    List<String> titles =
+        history.entries().stream().map(entry -> history.entryFormatter().title(entry)).toList();
+    assertTrue(titles.get(titles.size() - 1).endsWith("approved and published"), titles::toString);
+  }
+
+  @Test
+  void only_from_an_unused_future_date_and_an_upcoming_version_can_be_withdrawn() {
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(own, "dudley", "dudley-council", "business-manager");
+    DraftView draft = office.renamed();
+    String today = refused(office.sent(draft, LocalDate.of(2026, 12, 21)));
+    assertTrue(today.contains("tomorrow at the earliest"), today);
+    VersionView first = done(office.sent(draft, LocalDate.of(2027, 2, 1)));
+    done(office.version(BEN, new Command.ApproveVersion(first.version(), first.sha256())));
+
+    DraftView second = office.renamed();
+    String taken = refused(office.sent(second, LocalDate.of(2027, 2, 1)));
+    assertTrue(taken.contains("no two versions begin on one day"), taken);
+    String lacks = refused(office.sent(second, LocalDate.of(2027, 3, 1)));
+    assertTrue(lacks.contains("does not have its changes"), lacks);
+
+    Command.WithdrawVersion withdraw = new Command.WithdrawVersion(first.version(), "Too soon.");
+    assertEquals(Status.WITHDRAWN, done(office.version(BEN, withdraw)).stands());
+    assertEquals(first.version() - 1, office.later(60).inForce(), "it never takes effect");
+    VersionView next = done(office.sent(second, LocalDate.of(2027, 2, 1)));
+    assertEquals(first.version() + 1, next.version(), "a number is not given twice");
+
+    Command.ReturnVersion back =
+        new Command.ReturnVersion(next.version(), next.sha256(), "The name is too long.");
+    assertEquals(Status.RETURNED, done(office.version(BEN, back)).stands());
+    DraftView open = office.casework().drafts().open(office.who(ANN)).orElseThrow();
+    assertEquals(DraftRow.State.OPEN, open.draft().state());
+    assertEquals(
+        List.of("The name is too long."),
+        open.returned().stream()
+            .map(entry -> entry.what().answers().get("reason").open().words())
+            .toList());
+
+    DraftView urgent = office.begun(new Command.BeginDraft(Optional.empty(), Optional.empty()));
+    DraftView changed =
+        office.draft(
+            ANN,
+            new Command.ReviseDraft(
+                urgent.draft().id(),
+                urgent.draft().revision(),
+                urgent
+                    .policy()
+                    .text()
+                    .replaceFirst("(?s)(\nposts:.*?name: )([A-Z][a-z]+)", "$1New $2"),
+                urgent.policy().examples()));
+    VersionView quick = done(office.sent(changed, LocalDate.of(2027, 1, 4)));
+    assertEquals(next.version(), quick.version(), "what was returned leaves its number");
+    done(office.version(BEN, new Command.ApproveVersion(quick.version(), quick.sha256())));
+    assertEquals(2, office.version(quick.version()).answers().size(), "returned, then approved");
+
+    office.draft(ANN, new Command.TakeUpDraft(open.draft().id()));
+    DraftView updated =
+        office.draft(ANN, new Command.UpdateDraft(open.draft().id(), Optional.empty()));
+    assertFalse(updated.newer(), "what the service wrote itself is no clash");
+  }
+
+  @Test
+  void with_a_flag_if_the_approver_has_the_same_name_as_an_author() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "hartshire");
+    Command.NamePerson same = new Command.NamePerson(CAT, "Ann Carter");
+    done(office.casework().people().execute(office.who(ANN), same, CommandOptions.now()));
+    VersionView waits = done(office.sent(office.renamed(), TOMORROW));
+    List<String> before =
+        office.versions().find(office.who(CAT), waits.version()).orElseThrow().noted();
+    assertTrue(before.get(0).startsWith("Somebody of the same name wrote in it"), before::toString);
+    assertEquals(
+        List.of(), office.versions().find(office.who(BEN), waits.version()).orElseThrow().noted());
+    done(office.version(CAT, new Command.ApproveVersion(waits.version(), waits.sha256())));
+    assertEquals(before, office.version(waits.version()).noted(), "for whoever looks later");
+  }
+
+  @Test
+  void and_is_told_if_every_possible_approver_is_an_author() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "lonelyshire");
+    DraftView draft = office.renamed();
+    for (PersonId person : List.of(BEN, CAT)) {
+      draft = office.changed(person, draft, PolicyEditingFixture.FIRST_NAME, "$1More $2");
+    }
+    VersionView waits = done(office.sent(draft, TOMORROW));
+    String says = office.versions().noApproverAdvice(office.who(ANN), waits).orElseThrow();
+    assertTrue(says.contains("Appoint one more person to the business unit."), says);
+  }
+
+  @Test
+  void never_with_a_validation_error_or_a_failing_example() {
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(own, "kent", "county-council", "partnership-manager");
+    DraftView draft = office.renamed();
+    DraftView broken =
+        office.draft(
+            ANN,
+            new Command.ReviseDraft(
+                draft.draft().id(),
+                draft.draft().revision(),
+                draft.policy().text().replaceFirst("who: [a-z-]+", "who: nobody-known"),
+                draft.policy().examples()));
+    String wrong = refused(office.sent(broken, TOMORROW));
+    assertTrue(wrong.contains("This names “nobody known”"), wrong);
+  }
+
+  @Test
+  void from_a_template_and_compared_with_it() {
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(own, "mk-together", "mkcc", "mk-together-team");
+    List<TemplateView> templates = office.casework().templates().all(office.who(ANN));
+    assertEquals(InstallationFixture.TEXTS.templates().size(), templates.size());
+    TemplateView first = templates.get(0);
+    DraftView begun = office.begun(new Command.BeginWithTemplate(first.id()));
+    assertEquals(first.policy(), begun.policy());
+    assertEquals(List.of(), office.casework().versions().between(first.policy(), begun.policy()));
+    assertFalse(
+        office.casework().versions().changes(office.who(ANN), begun).isEmpty(),
+        "told against the version in force");
+    assertEquals(List.of(), office.casework().versions().validate(office.who(ANN), begun.policy()));
+  }
+
+  @Test
+  void with_a_warning_where_a_later_version_would_undo_it() {
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(own, "kent", "county-council", "partnership-manager");
+    DraftView big = office.renamed();
+    VersionView later = done(office.sent(big, LocalDate.of(2027, 3, 1)));
+    done(office.version(BEN, new Command.ApproveVersion(later.version(), later.sha256())));
+    assertEquals(List.of(), office.casework().versions().revertingVersions(office.who(ANN), later));
+
+    DraftView urgent = office.renamed();
+    assertEquals(
+        List.of(),
+        office.casework().versions().revertingVersions(office.who(ANN), urgent),
+        "the later version has the same change");
+    urgent =
+        office.draft(
+            ANN,
+            new Command.ReviseDraft(
+                urgent.draft().id(),
+                urgent.draft().revision(),
+                urgent.policy().text().replaceFirst("(?s)(\nagencies:.*?name: )New", "$1Newest"),
+                urgent.policy().examples()));
+    VersionView waits = done(office.sent(urgent, TOMORROW));
+    List<RevertingVersion> undoing =
+        office.casework().versions().revertingVersions(office.who(BEN), waits);
+    assertEquals(
+        List.of(later.version()), undoing.stream().map(RevertingVersion::version).toList());
+    assertFalse(undoing.get(0).changes().isEmpty());
+  }
+
+  @Test
+  void and_confirms_its_interpretation_of_an_unclear_source_once() {
+    PolicyEditingFixture office =
+        PolicyEditingFixture.open(own, "mk-together", "mkcc", "mk-together-team");
+    Rule read =
+        office
+            .casework()
+            .partnerships()
+            .caller(office.who(ANN))
+            .orElseThrow()
+            .framework()
+            .rules()
+            .values()
+            .stream()
+            .filter(rule -> rule.assumed().isPresent())
+            .findFirst()
+            .orElseThrow();
+    done(office.version(ANN, new Command.ConfirmReading(read.id().value())));
+    done(office.version(BEN, new Command.ConfirmReading(read.id().value())));
+    PeopleHistory history = office.casework().record().ofPartnership(office.who(ANN)).orElseThrow();
+    List<String> by =
+        history.entries().stream()
+            .filter(entry -> entry.what() instanceof JournalEvent.ReadingConfirmed)
+            .map(entry -> entry.stamp().by().person().value())
+            .toList();
+    assertEquals(List.of("ann"), by);
+    String none = refused(office.version(ANN, new Command.ConfirmReading("no-such-rule")));
+    assertTrue(none.contains("no such reading"), none);
+  }
+}

@@ -1,0 +1,188 @@
+package org.candour.deploy.admin;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.admin.TenantProvisioner;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.VersionService;
+import org.candour.application.policy.VersionView;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.request.TemplateParameters;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.proof.ByteString;
+
+/**
+ * Test fixture: one partnership on one day, with the business unit members who change its policy.
+ */
+record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant now) {
+  static final Instant TODAY = Instant.parse("2026-12-21T10:00:00Z");
+
+  /** The name of the first organisation, on which no example depends. */
+  static final String FIRST_NAME = "(?s)(\nagencies:.*?name: )([A-Z][a-z]+)";
+
+  static final PersonId ANN = new PersonId("ann");
+  static final PersonId BEN = new PersonId("ben");
+  static final PersonId CAT = new PersonId("cat");
+
+  /** Opens a bundled partnership with Ann and Ben in this post. */
+  static PolicyEditingFixture open(
+      InstallationFixture own, String partnership, String agency, String post) {
+    PolicyEditingFixture office =
+        new PolicyEditingFixture(own, new PartnershipId(partnership), TODAY);
+    PartnershipProvisioner opening =
+        new PartnershipProvisioner(
+            own.store(), InstallationFixture.TEXTS, InstantSource.fixed(office.now()));
+    opening.open(office.p());
+    opening.appoint(
+        office.p(),
+        List.of(
+            InitialAppointment.ofPost(ANN, "Ann Carter", agency, post),
+            InitialAppointment.ofPost(BEN, "Ben Ode", agency, post)));
+    return office;
+  }
+
+  /** Opens a partnership from a template, with Ann, Ben and Cat as its business unit. */
+  static PolicyEditingFixture begun(InstallationFixture own, String partnership) {
+    PolicyEditingFixture office =
+        new PolicyEditingFixture(own, new PartnershipId(partnership), TODAY);
+    LocalDate today = LondonTime.dayOf(TODAY);
+    ByteString text =
+        InstallationFixture.TEXTS.begun(
+            "children",
+            new TemplateParameters(office.p(), "Northshire", "england-and-wales", today));
+    Framework first = InstallationFixture.TEXTS.framework(text);
+    own.store()
+        .inTransaction(
+            tx -> {
+              TenantProvisioner.open(tx, office.p(), first, text, TODAY);
+              return first;
+            });
+    new InitialAppointmentService(
+            own.store(),
+            new ReferenceDataCache(InstallationFixture.TEXTS),
+            InstantSource.fixed(TODAY))
+        .appoint(
+            office.p(),
+            List.of(
+                manager(ANN, "Ann Carter", today),
+                manager(BEN, "Ben Ode", today),
+                manager(CAT, "Cat Hill", today)));
+    return office;
+  }
+
+  private static InitialAppointmentService.First manager(
+      PersonId person, String name, LocalDate from) {
+    return InitialAppointment.ofPost(person, name, "council", "business-manager").firstFrom(from);
+  }
+
+  PolicyEditingFixture later(int days) {
+    return new PolicyEditingFixture(own, p, now.plus(Duration.ofDays(days)));
+  }
+
+  Casework casework() {
+    return own.at(now);
+  }
+
+  VersionService versions() {
+    return casework().versions();
+  }
+
+  TenantUser who(PersonId person) {
+    return new TenantUser(p, person);
+  }
+
+  DraftView draft(PersonId person, Command.OnPolicy command) {
+    return done(casework().drafts().execute(who(person), command, CommandOptions.now()));
+  }
+
+  Outcome<VersionView> version(PersonId person, Command.OnVersion command) {
+    return versions().execute(who(person), command, CommandOptions.now());
+  }
+
+  VersionView version(int number) {
+    return versions().find(who(ANN), number).orElseThrow();
+  }
+
+  int inForce() {
+    return casework().partnerships().caller(who(ANN)).orElseThrow().framework().version();
+  }
+
+  /** Ann starts a draft and sets any other aside. */
+  DraftView begun(Command.OnPolicy begin) {
+    casework()
+        .drafts()
+        .open(who(ANN))
+        .ifPresent(open -> draft(ANN, new Command.SetDraftAside(open.draft().id())));
+    return draft(ANN, begin);
+  }
+
+  DraftView begun(int version) {
+    return begun(new Command.BeginDraft(Optional.of(version), Optional.empty()));
+  }
+
+  /** Replaces text in the draft as this person and returns the result. */
+  DraftView changed(PersonId person, DraftView draft, String original, String replacement) {
+    return draft(
+        person,
+        new Command.ReviseDraft(
+            draft.draft().id(),
+            draft.draft().revision(),
+            draft.policy().text().replaceFirst(original, replacement),
+            draft.policy().examples()));
+  }
+
+  /** Ann renames the first organisation, on which no example depends. */
+  DraftView renamed() {
+    return changed(
+        ANN,
+        begun(new Command.BeginDraft(Optional.empty(), Optional.empty())),
+        FIRST_NAME,
+        "$1New $2");
+  }
+
+  Outcome<VersionView> sent(DraftView draft, LocalDate from) {
+    return version(
+        ANN,
+        new Command.SendDraft(draft.draft().id(), draft.draft().revision(), from, "A new name."));
+  }
+
+  /** Ann submits the draft and Ben approves it. */
+  VersionView approved(DraftView draft, LocalDate from) {
+    VersionView waits = done(sent(draft, from));
+    return done(version(BEN, new Command.ApproveVersion(waits.version(), waits.sha256())));
+  }
+
+  /** Ann withdraws the version. */
+  VersionView withdrawn(VersionView version) {
+    return done(version(ANN, new Command.WithdrawVersion(version.version(), "Too soon.")));
+  }
+
+  static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  static String refused(Outcome<VersionView> outcome) {
+    if (outcome instanceof Outcome.Refused<VersionView> refused) {
+      return refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+    }
+    throw new AssertionError(outcome);
+  }
+}

@@ -1,0 +1,464 @@
+package org.candour.deploy.admin;
+
+import static org.candour.deploy.admin.PolicyEditingFixture.done;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.candour.application.admin.TenantProvisioner;
+import org.candour.application.audittrail.RestoreRecovery;
+import org.candour.application.audittrail.TreeHeadSigner;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileView;
+import org.candour.application.files.IncomingFile;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.retention.RetainedRecordId;
+import org.candour.application.retention.RetentionView;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.persistence.AuditTrailCheckCommand;
+import org.candour.persistence.Schema;
+import org.candour.persistence.StartupCheck;
+import org.candour.persistence.backup.DatabaseBackup;
+import org.candour.persistence.backup.DatabaseRestore;
+import org.candour.proof.ByteString;
+import org.candour.proof.SigningKey;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The database is lost after a backup. Some data was erased and some written after the backup was
+ * taken.
+ */
+@Tag("database")
+@DisplayName("A database that was lost and restored from its backup")
+class RestoredDatabaseTest {
+  private static final Instant SPRING = Instant.parse("2026-04-14T10:00:00Z");
+  private static final Instant NIGHT = Instant.parse("2026-12-23T03:00:00Z");
+  private static final Instant DAY = Instant.parse("2026-12-23T10:00:00Z");
+  private static final Instant EVENING = Instant.parse("2026-12-23T19:00:00Z");
+  private static final PartnershipId KENT = new PartnershipId("kent");
+  private static final TenantUser UNIT = new TenantUser(KENT, new PersonId("hannah"));
+  private static final byte[] NOTE = "A note.".getBytes(StandardCharsets.UTF_8);
+  private static final PartnershipId DUDLEY = new PartnershipId("dudley");
+  private static final TenantUser KEEPER = new TenantUser(DUDLEY, new PersonId("angela"));
+  private static final String NAME = "Ida Quillfeather";
+
+  private static InstallationFixture from;
+  private static InstallationFixture to;
+  private static SigningKey key;
+  private static Path backup;
+  private static Path keys;
+  private static String kept;
+  private static String lost;
+  private static RetainedRecordId pastItsTime;
+
+  @BeforeAll
+  static void back_up_and_go_on() throws Exception {
+    from = InstallationFixture.start();
+    to = InstallationFixture.start();
+    key = SigningKey.generate();
+    Files.writeString(headsKey(from), key.pem());
+    PartnershipProvisioner opening =
+        new PartnershipProvisioner(
+            from.store(), InstallationFixture.TEXTS, InstantSource.fixed(NIGHT));
+    opening.open(KENT);
+    pastItsTime = ofLastSpring();
+    opening.appoint(
+        KENT,
+        List.of(
+            InitialAppointment.ofPost(
+                UNIT.person(), "Hannah", "county-council", "partnership-manager")));
+    kept = refer(from, NIGHT);
+    attach();
+    done(
+        from.at(NIGHT)
+            .retention()
+            .execute(
+                KEEPER, ofDudley(NIGHT), new Command.PlaceHold("A claim."), CommandOptions.now()));
+    signHeads(from, NIGHT);
+    backup = from.home().folder().resolve("monday");
+    keys = from.home().folder().resolve("monday-keys");
+    String output = backedUp(backup, keys);
+    assertTrue(output.startsWith("0 "), output);
+    erase(kept);
+    done(
+        from.at(DAY)
+            .retention()
+            .execute(KEEPER, pastItsTime, new Command.EraseRecord(), CommandOptions.now()));
+    signHeads(from, DAY);
+    lost = refer(from, DAY);
+    signHeads(from, DAY);
+  }
+
+  @AfterAll
+  static void stop() {
+    from.close();
+    to.close();
+  }
+
+  private static Path headsKey(InstallationFixture in) {
+    return in.home().folder().resolve("heads.pem");
+  }
+
+  private static TreeHeadSigner heads(InstallationFixture in, Instant now) {
+    return new TreeHeadSigner(in.store(), key, in.headsFolder(), InstantSource.fixed(now));
+  }
+
+  private static void signHeads(InstallationFixture in, Instant now) {
+    for (String partnershipId : List.of("kent", "dudley")) {
+      assertEquals(
+          "",
+          heads(in, now).signIfChanged(new PartnershipId(partnershipId)).refused().orElse(""),
+          "was signed");
+    }
+  }
+
+  private static String refer(InstallationFixture in, Instant now) {
+    Outcome<CaseView> outcome =
+        in.at(now)
+            .cases()
+            .refer(
+                UNIT,
+                new Command.Refer(
+                    "rapid-review",
+                    "county-council",
+                    Map.of(
+                        "panel-notified", new Value.YesNo(true),
+                        "child-name", new Value.Text(NAME)),
+                    Map.of(
+                        "national-reference", new Value.Text("N-1"),
+                        "initial-assessment", new Value.Text("Line one\nline two"))),
+                CommandOptions.now());
+    return done(outcome).reference();
+  }
+
+  /** Creates a partnership that retains cases opened by mistake for a month, and one such case. */
+  private static RetainedRecordId ofLastSpring() {
+    ByteString text =
+        ByteString.utf8(
+            InstallationFixture.TEXTS.bundled().get("dudley").utf8()
+                + "retention: { cases without a review: { kept for: 1 month, rule: DU-N-99,"
+                + " says: A month., cites: Framework, level: refuse } }\n");
+    from.store()
+        .inTransactionWithRetry(
+            tx -> {
+              TenantProvisioner.open(
+                  tx, DUDLEY, InstallationFixture.TEXTS.framework(text), text, SPRING);
+              return true;
+            });
+    new PartnershipProvisioner(from.store(), InstallationFixture.TEXTS, InstantSource.fixed(SPRING))
+        .appoint(
+            DUDLEY,
+            List.of(
+                InitialAppointment.ofPost(
+                    KEEPER.person(), "Angela", "dudley-council", "business-manager")));
+    RetainedRecordId retainedRecordId = ofDudley(SPRING);
+    Command.OnCase mistake = new Command.SetAside(Optional.empty(), "Sent twice.");
+    done(
+        from.at(SPRING)
+            .cases()
+            .execute(KEEPER, retainedRecordId.subject(), mistake, CommandOptions.now()));
+    return retainedRecordId;
+  }
+
+  /** Creates the case as a report, so that it is recorded even if incomplete. */
+  private static RetainedRecordId ofDudley(Instant now) {
+    Command.Refer referral =
+        new Command.Refer(
+            "child-rapid-review",
+            "dudley-council",
+            Map.of("child-name", new Value.Text(NAME)),
+            Map.of());
+    CommandOptions report =
+        new CommandOptions(
+            EntryBasis.REPORT,
+            Optional.of(new AtInstant(now)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    return new RetainedRecordId.Case(
+        done(from.at(now).cases().refer(KEEPER, referral, report)).reference());
+  }
+
+  private static void holds_survive_and_expired_records_are_erased_as_expired() {
+    RetentionView.Listed all = to.at(EVENING).retention().list(KEEPER).orElseThrow();
+    assertEquals(1, all.held().size());
+    assertEquals(List.of(), all.past());
+    String actual =
+        to.at(EVENING)
+            .cases()
+            .view(KEEPER, pastItsTime.subject())
+            .orElseThrow()
+            .history()
+            .toString();
+    assertTrue(actual.contains("RetentionEnded") && !actual.contains(NAME), actual);
+  }
+
+  private static void attach() throws IOException {
+    Outcome<FileView> attached =
+        from.files(NIGHT)
+            .attach(
+                UNIT,
+                new AttachmentTarget.InCase(kept),
+                new IncomingFile("note.txt", new ByteArrayInputStream(NOTE)),
+                CommandOptions.now());
+    assertInstanceOf(Outcome.Done.class, attached);
+  }
+
+  private static void erase(String reference) {
+    CaseView view = from.at(DAY).cases().view(UNIT, reference).orElseThrow();
+    List<Command.Erase.Answer> names =
+        view.history().stream()
+            .filter(e -> e.what().answers().containsKey("child-name"))
+            .map(e -> new Command.Erase.Answer(e.place(), "child-name"))
+            .toList();
+    done(
+        from.at(DAY)
+            .cases()
+            .execute(
+                UNIT,
+                reference,
+                new Command.Erase(names, "The family asked for it."),
+                CommandOptions.now().withVersionTag(view.tag())));
+  }
+
+  private static String outputOf(Callable<String> work) throws Exception {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream before = System.out;
+    System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
+    try {
+      return work.call() + " " + output.toString(StandardCharsets.UTF_8);
+    } finally {
+      System.setOut(before);
+    }
+  }
+
+  private static String backedUp(Path folder, Path keys) throws Exception {
+    DatabaseLogin owner = from.database().owner();
+    String filesKey = from.filesKey().toString();
+    return outputOf(
+        () ->
+            DatabaseBackup.run(
+                owner.url(),
+                owner.user(),
+                owner.password(),
+                folder.toString(),
+                from.heads().toString(),
+                keys.toString(),
+                headsKey(from).toString(),
+                filesKey));
+  }
+
+  private static String restored(Path folder, String copies) throws Exception {
+    DatabaseLogin owner = to.database().owner();
+    return outputOf(
+        () ->
+            DatabaseRestore.run(
+                owner.url(),
+                owner.user(),
+                owner.password(),
+                folder.toString(),
+                to.heads().toString(),
+                copies,
+                headsKey(to).toString(),
+                to.home().folder().resolve("files.key").toString()));
+  }
+
+  private static String verified(Path heads) throws Exception {
+    DatabaseLogin runtime = to.database().runtime();
+    return outputOf(
+        () ->
+            AuditTrailCheckCommand.run(
+                runtime.url(), runtime.user(), runtime.password(), "kent", heads.toString()));
+  }
+
+  private static void migrate() {
+    DatabaseLogin owner = to.database().owner();
+    DatabaseLogin runtime = to.database().runtime();
+    Schema.bringUp(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
+  }
+
+  private static RestoreRecovery firstStart() {
+    return new RestoreRecovery(
+        to.store(),
+        heads(to, EVENING),
+        to.headsFolder(),
+        new ReferenceDataCache(InstallationFixture.TEXTS),
+        InstantSource.fixed(EVENING));
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> all = Files.walk(from)) {
+      for (Path path : all.toList()) {
+        Path file = to.resolve(from.relativize(path).toString());
+        Files.createDirectories(file.getParent());
+        Files.copy(path, file);
+      }
+    }
+  }
+
+  @Test
+  void reapplies_erasures_and_reports_what_was_lost() throws Exception {
+    bad_backups_are_refused();
+    copy(from.heads(), to.heads()); // that directory was on another machine and survived
+    String output = restored(backup, keys.toString());
+    assertTrue(output.startsWith("0 "), output);
+    assertTrue(output.contains("erased again when the service starts"), output);
+    assertTrue(restored(backup, keys.toString()).contains("never writes over anything"));
+    migrate();
+    assertTrue(verified(to.heads()).startsWith("0 "), "before the first start");
+
+    assertTrue(firstStart().recover());
+    assertFalse(firstStart().recover());
+    signHeads(to, EVENING);
+
+    CaseView view = to.at(EVENING).cases().view(UNIT, kept).orElseThrow();
+    assertFalse(view.history().toString().contains(NAME), "erased since the backup");
+    assertTrue(to.at(EVENING).cases().view(UNIT, lost).isEmpty());
+    assertArrayEquals(NOTE, file());
+    holds_survive_and_expired_records_are_erased_as_expired();
+    String now = verified(to.heads());
+    assertTrue(now.startsWith("0 "), now);
+    assertTrue(now.contains("Signed heads 2 to 3 were lost"), now);
+    assertTrue(
+        Files.readString(to.headsFolder().heads("kent"))
+            .startsWith(Files.readString(from.headsFolder().heads("kent"))),
+        "nothing is taken out of the copy outside");
+    String old = verified(from.heads());
+    assertTrue(old.startsWith("0 "), "by an old copy of the heads: " + old);
+
+    refer(to, EVENING);
+    signHeads(to, EVENING);
+    assertTrue(verified(to.heads()).startsWith("0 "));
+    cannot_be_rolled_back_with_database_access_alone();
+  }
+
+  @Test
+  void reports_at_startup_if_its_files_cannot_be_decrypted_or_a_clock_is_off() throws Exception {
+    String url = from.database().owner().url();
+    assertEquals("", startupReport(url, from.filesKey()));
+    Path another = from.home().folder().resolve("another.key");
+    Files.write(another, Base64.getEncoder().encode(new byte[32]));
+    String closed = startupReport(url, another);
+    assertTrue(closed.contains("does not open by the key in candour.files.key"), closed);
+    String off = startupReport(url + ",timestamp=1000000000", from.filesKey());
+    assertTrue(off.matches("The clocks .* are \\d+ seconds apart\\. .*"), off);
+  }
+
+  private static String startupReport(String url, Path filesKey) throws Exception {
+    DatabaseLogin owner = from.database().owner();
+    return StartupCheck.run(url, owner.user(), owner.password(), filesKey.toString());
+  }
+
+  private static byte[] file() throws IOException {
+    AttachmentTarget where = new AttachmentTarget.InCase(kept);
+    FileView file = to.files(EVENING).list(UNIT, where).orElseThrow().files().get(0);
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    to.files(EVENING).open(UNIT, where, file.id()).orElseThrow().writeTo(content);
+    return content.toByteArray();
+  }
+
+  private static void cannot_be_rolled_back_with_database_access_alone() throws SQLException {
+    DatabaseLogin owner = to.database().owner();
+    try (Connection connection =
+            DriverManager.getConnection(owner.url(), owner.user(), owner.password());
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "insert into restored (id, backup_at, restored_at, whole) values ('x', now(), now(), 1)");
+      assertThrows(IllegalStateException.class, () -> firstStart().recover());
+      statement.execute("delete from restored where id = 'x'");
+    }
+  }
+
+  private static void bad_backups_are_refused() throws Exception {
+    assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)));
+    assertTrue(backedUp(backup, keys.resolve("x")).contains("already. Name a folder"));
+    assertTrue(backedUp(backup.resolveSibling("x"), keys).contains("another folder for the keys"));
+    refused("There is no backup in", backup.resolveSibling("nowhere"));
+    refused("cut off", tampered("manifest.txt", ""));
+    refused("heads/kent.heads is not as manifest.txt says", tampered("heads/kent.heads", "x"));
+    String about = Files.readString(backup.resolve("backup.json"));
+    refused(
+        "by a newer release",
+        tamperedWithManifest(
+            "backup.json", about.replaceFirst("\"schema\":[0-9]+", "\"schema\":999")));
+    Path fewer = tamperedWithManifest("rows/subject.jsonl.gz", "");
+    refused("its seal does not hold", fewer);
+    assertTrue(restored(fewer, "no-keys").contains("rows of “subject” are missing"));
+    assertTrue(
+        restored(backup, keys.resolve("nowhere").toString()).contains("no attached file opens"));
+    assertThrows(IllegalStateException.class, RestoredDatabaseTest::migrate, "it was cut off");
+  }
+
+  private static void refused(String because, Path folder) throws Exception {
+    String output = restored(folder, keys.toString());
+    assertTrue(output.startsWith("2 Nothing was restored. "), output);
+    assertTrue(output.contains(because), output);
+  }
+
+  /** Returns a copy of the backup with one file changed or removed. */
+  private static Path tampered(String name, String content) throws IOException {
+    Path bent = backup.resolveSibling(UUID.randomUUID().toString());
+    copy(backup, bent);
+    if (content.isEmpty()) {
+      Files.delete(bent.resolve(name));
+    } else {
+      Files.writeString(bent.resolve(name), content);
+    }
+    return bent;
+  }
+
+  /** Returns a tampered backup whose manifest was changed to match. */
+  private static Path tamperedWithManifest(String name, String content) throws IOException {
+    Path bent = tampered(name, content);
+    Path manifest = bent.resolve("manifest.txt");
+    String hash =
+        content.isEmpty()
+            ? ""
+            : HexFormat.of().formatHex(ByteString.utf8(content).sha256().array())
+                + "  "
+                + name
+                + "\n";
+    Files.writeString(
+        manifest, Files.readString(manifest).replaceFirst("[0-9a-f]{64}  " + name + "\n", hash));
+    return bent;
+  }
+}

@@ -1,0 +1,358 @@
+package org.candour.deploy.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.Casework;
+import org.candour.application.admin.sandbox.SandboxService;
+import org.candour.application.admin.sandbox.SandboxState;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.retention.RetainedRecordId;
+import org.candour.application.store.opening.ClosingRow;
+import org.candour.application.store.opening.SandboxPolicyRef;
+import org.candour.application.store.opening.SandboxRow;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.persistence.AuditTrailCheckCommand;
+import org.candour.persistence.sql.Sql;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("database")
+@DisplayName("A sandbox")
+class SandboxTest {
+  private static final Instant NOW = Instant.parse("2026-06-01T09:00:00Z");
+  private static final PersonId HANNAH = new PersonId("hannah");
+
+  private static InstallationFixture own;
+
+  @BeforeAll
+  static void start() throws Exception {
+    own = InstallationFixture.start();
+    PartnershipProvisioner opening =
+        new PartnershipProvisioner(
+            own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
+    opening
+        .bundled()
+        .forEach(
+            partnership -> {
+              opening.open(partnership);
+              String post = opening.framework(partnership).running().iterator().next();
+              String agency = opening.framework(partnership).agencies().keySet().iterator().next();
+              opening.appoint(
+                  partnership,
+                  List.of(InitialAppointment.ofPost(HANNAH, "Hannah Frost", agency, post)));
+            });
+  }
+
+  @AfterAll
+  static void stop() {
+    own.close();
+  }
+
+  private static SandboxService sandboxing() {
+    InstantSource clock = InstantSource.fixed(NOW);
+    ReferenceDataCache policies = new ReferenceDataCache(InstallationFixture.TEXTS);
+    return new SandboxService(
+        own.store(),
+        InstallationFixture.TEXTS,
+        new Casework(own.store(), policies, clock),
+        new InitialAppointmentService(own.store(), policies, clock),
+        new RecurringDutyProjector(own.store(), policies, clock),
+        clock);
+  }
+
+  private static PartnershipId done(Outcome<PartnershipId> begun) {
+    assertInstanceOf(Outcome.Done.class, begun, begun::toString);
+    return ((Outcome.Done<PartnershipId>) begun).now();
+  }
+
+  private static Caller hannah(String partnership) {
+    return own.at(NOW)
+        .partnerships()
+        .caller(new TenantUser(new PartnershipId(partnership), HANNAH))
+        .orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dudley", "kent", "mk-together", "stockport"})
+  void has_a_holder_for_nearly_every_post_and_seat(String partnership) {
+    PartnershipId sandbox = done(sandboxing().begin(hannah(partnership)));
+    assertTrue(sandbox.value().startsWith(partnership + "-sandbox"), sandbox.value());
+    SandboxState state = sandboxing().enter(sandbox, HANNAH).orElseThrow();
+    int posts = hannah(partnership).framework().posts().size();
+    assertTrue(state.people().size() >= posts, () -> state.people().size() + " for " + posts);
+    int holding =
+        own.store()
+            .inTransaction(
+                tx ->
+                    (int)
+                        tx.appointments().all(sandbox).stream()
+                            .map(a -> a.person())
+                            .distinct()
+                            .count());
+    assertTrue(
+        holding >= state.people().size() * 9 / 10,
+        () -> holding + " of " + state.people().size() + " hold what they are called by");
+  }
+
+  @Test
+  void goes_forward_by_its_own_clock_and_leaves_the_partnership_as_it_is() {
+    SandboxService sandboxing = sandboxing();
+    PartnershipId sandbox = done(sandboxing.begin(hannah("kent")));
+    PersonId manager = new PersonId("partnership-manager");
+    assertTrue(sandboxing.actAs(sandbox, HANNAH, manager));
+    TenantUser who = new TenantUser(sandbox, manager);
+    assertInstanceOf(
+        Outcome.Done.class,
+        own.at(NOW)
+            .cases()
+            .refer(
+                who,
+                new Command.Refer(
+                    "rapid-review",
+                    "county-council",
+                    Map.of("panel-notified", new Value.YesNo(true)),
+                    Map.of(
+                        "national-reference", new Value.Text("N-1"),
+                        "initial-assessment", new Value.Text("Words."))),
+                new CommandOptions(
+                    org.candour.domain.journal.EntryBasis.REPORT,
+                    Optional.of(new org.candour.domain.time.AtInstant(NOW)),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty())));
+    ListRows.WorkRow next = own.at(NOW).lists().work(who, false, 1).due().rows().get(0);
+    assertFalse(next.overdue());
+    sandboxing.advanceToNextDeadline(sandbox, manager);
+    sandboxing.advanceToNextDeadline(sandbox, manager);
+    SandboxState later = sandboxing.enter(sandbox, HANNAH).orElseThrow();
+    assertTrue(later.now().isAfter(next.dueBefore()), later::toString);
+    assertTrue(own.at(NOW).lists().work(who, false, 1).due().rows().get(0).overdue());
+    sandboxing.advanceClock(sandbox, 7);
+    LocalDate day = LondonTime.dayOf(sandboxing.enter(sandbox, HANNAH).orElseThrow().now());
+    assertEquals(LondonTime.dayOf(later.now()).plusDays(7), day);
+    TenantUser real = new TenantUser(new PartnershipId("kent"), HANNAH);
+    assertEquals(List.of(), own.at(NOW).lists().work(real, false, 1).due().rows());
+  }
+
+  @Test
+  void is_only_for_its_partnerships_users_who_act_as_other_people_there() {
+    PartnershipId sandbox = done(sandboxing().begin(hannah("stockport")));
+    PersonId eve = new PersonId("eve");
+    assertEquals(Optional.empty(), sandboxing().enter(sandbox, eve));
+    assertFalse(sandboxing().actAs(sandbox, eve, new PersonId("anybody")));
+    assertFalse(sandboxing().actAs(sandbox, HANNAH, HANNAH), "she is none of its people");
+    assertEquals(
+        Optional.empty(),
+        own.at(NOW).partnerships().resolveCaller(new TenantUser(sandbox, HANNAH)));
+    assertEquals(Optional.empty(), sandboxing().enter(new PartnershipId("stockport"), HANNAH));
+  }
+
+  @Test
+  void is_begun_again_as_a_new_one() {
+    PartnershipId first = done(sandboxing().begin(hannah("dudley")));
+    PartnershipId second = done(sandboxing().begin(hannah("dudley")));
+    assertNotEquals(first, second);
+    assertEquals(
+        Optional.of(second), sandboxing().of(new PartnershipId("dudley")).map(SandboxRow::sandbox));
+  }
+
+  private static DraftView draft(Caller caller, Command.OnPolicy command) {
+    Outcome<DraftView> saved =
+        own.at(NOW).drafts().execute(caller.who(), command, CommandOptions.now());
+    assertInstanceOf(Outcome.Done.class, saved, saved::toString);
+    return own.at(NOW).drafts().open(caller.who()).orElseThrow();
+  }
+
+  private static DraftView written(Caller caller, DraftView draft, String text) {
+    return draft(
+        caller,
+        new Command.ReviseDraft(
+            draft.draft().id(), draft.draft().revision(), text, draft.policy().examples()));
+  }
+
+  @Test
+  void uses_the_last_saved_draft_and_never_an_invalid_one() {
+    Caller hannah = hannah("stockport");
+    DraftView begun = draft(hannah, new Command.BeginDraft(Optional.empty(), Optional.empty()));
+    String text = begun.policy().text();
+    String named = text.replaceFirst("(?m)^name: .*$", "name: Tried in a sandbox");
+    DraftView saved = written(hannah, begun, named);
+    PartnershipId sandbox = done(sandboxing().begin(hannah, saved.draft().id()));
+    SandboxState state = sandboxing().enter(sandbox, HANNAH).orElseThrow();
+    assertEquals(
+        new SandboxPolicyRef(saved.draft().basedOn(), saved.draft().id(), 2, Optional.of(NOW)),
+        state.goesBy());
+    assertEquals(
+        "your draft as saved on 1 June 2026 at 10am", SandboxState.describe(state.goesBy()));
+    Caller inside =
+        own.at(NOW)
+            .partnerships()
+            .caller(new TenantUser(sandbox, state.plays().orElseThrow()))
+            .orElseThrow();
+    assertTrue(inside.runs(), "whoever opens it runs it");
+    String sandboxPolicy = own.at(NOW).partnerships().frameworks(inside.who()).get(0).text().utf8();
+    assertEquals(
+        named.replaceFirst("(?m)^partnership: .*$", "partnership: " + sandbox), sandboxPolicy);
+    assertEquals("Tried in a sandbox", inside.framework().name());
+
+    DraftView worse = written(hannah, saved, named.replaceFirst("(?m)^bodies:", "boddies:"));
+    Outcome<PartnershipId> refused = sandboxing().begin(hannah, worse.draft().id());
+    assertFalse(
+        assertInstanceOf(Outcome.Refused.class, refused, refused::toString).reasons().isEmpty());
+    assertInstanceOf(Outcome.NotFound.class, sandboxing().begin(hannah, "none"));
+    assertEquals(
+        Optional.of(sandbox), sandboxing().of(hannah.who().partnership()).map(SandboxRow::sandbox));
+  }
+
+  @Test
+  void is_refused_with_a_message_to_a_closed_partnership() {
+    close("kent", 1, true);
+    Outcome<PartnershipId> begun = sandboxing().begin(hannah("kent"));
+    close("kent", 2, false);
+    assertEquals(new Outcome.Refused<PartnershipId>(List.of(Caller.CLOSED)), begun);
+  }
+
+  private static void close(String partnership, int number, boolean closed) {
+    ClosingRow row = new ClosingRow(number, closed, NOW, HANNAH);
+    own.store()
+        .inTransaction(
+            tx -> {
+              tx.provisioning().recordClosing(new PartnershipId(partnership), row);
+              return row;
+            });
+  }
+
+  @Test
+  void cannot_be_entered_once_it_is_closed() {
+    Caller hannah = hannah("mk-together");
+    PartnershipId sandbox = done(sandboxing().begin(hannah));
+    assertTrue(sandboxing().close(hannah));
+    assertEquals(Optional.empty(), sandboxing().enter(sandbox, HANNAH));
+    assertEquals(Optional.empty(), sandboxing().of(hannah.who().partnership()));
+    assertFalse(sandboxing().close(hannah), "there is none to close");
+    assertNotEquals(sandbox, done(sandboxing().begin(hannah)));
+  }
+
+  /** Opens a sandbox, and refers a case that holds the name, with a private note on it. */
+  private static PartnershipId withCaseAbout(String name) {
+    PartnershipId sandbox = done(sandboxing().begin(hannah("kent")));
+    TenantUser manager = new TenantUser(sandbox, new PersonId("partnership-manager"));
+    Command.Refer referral =
+        new Command.Refer(
+            "rapid-review",
+            "county-council",
+            Map.of("panel-notified", new Value.YesNo(true)),
+            Map.of(
+                "national-reference",
+                new Value.Text("N-1"),
+                "initial-assessment",
+                new Value.Text(name)));
+    CommandOptions reported =
+        new CommandOptions(
+            EntryBasis.REPORT,
+            Optional.of(new AtInstant(NOW)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    String reference =
+        ((Outcome.Done<CaseView>) own.at(NOW).cases().refer(manager, referral, reported))
+            .now()
+            .reference();
+    assertThat(
+            own.at(NOW)
+                .notes()
+                .save(manager, reference, "note", "Ring Ida.", Optional.empty(), false))
+        .isPresent();
+    own.at(NOW)
+        .retention()
+        .execute(
+            manager,
+            new RetainedRecordId.Case(reference),
+            new Command.PlaceHold("Practice."),
+            CommandOptions.now());
+    return sandbox;
+  }
+
+  private static <T> T withSql(Function<Sql, T> query) {
+    DatabaseLogin login = own.database().runtime();
+    try (Connection connection =
+        DriverManager.getConnection(login.url(), login.user(), login.password())) {
+      return query.apply(new Sql(connection));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static int personalRows(PartnershipId sandbox) {
+    String query =
+        "select (select count(*) from personal_value where partnership = ? and content is not null)"
+            + " + (select count(*) from own_note where partnership = ?)"
+            + " + (select count(*) from person where partnership = ? and name <> 'Name erased')";
+    List<Object> tenant = List.of(sandbox.value(), sandbox.value(), sandbox.value());
+    return withSql(sql -> sql.query(query, row -> row.getInt(1), tenant)).get(0);
+  }
+
+  @Test
+  void loses_its_personal_data_when_it_is_closed_and_so_do_earlier_ones() {
+    PartnershipId kent = new PartnershipId("kent");
+    List<PartnershipId> sandboxes = List.of(withCaseAbout("Ida Quill"), withCaseAbout("Ada Quill"));
+    int real = personalRows(kent);
+    sandboxes.forEach(own.at(NOW).erasureCleanup()::run);
+    assertThat(sandboxes).as("while they are open").allMatch(sandbox -> personalRows(sandbox) > 0);
+
+    assertTrue(sandboxing().close(hannah("kent")));
+    for (PartnershipId sandbox : sandboxes) {
+      assertThat(personalRows(sandbox)).isZero();
+      assertThat(
+              withSql(sql -> AuditTrailCheckCommand.check(sql, sandbox, own.headsFolder()))
+                  .faults())
+          .isEmpty();
+    }
+    assertThat(personalRows(kent)).isPositive().isEqualTo(real);
+  }
+
+  @Test
+  void that_an_earlier_release_closed_is_erased_by_the_cleanup() {
+    PartnershipId sandbox = withCaseAbout("Ida Quill");
+    own.store().inTransaction(tx -> tx.sandboxes().close(new PartnershipId("kent")));
+    assertThat(personalRows(sandbox)).isPositive();
+    own.at(NOW).erasureCleanup().run(sandbox);
+    assertThat(personalRows(sandbox)).isZero();
+  }
+}

@@ -1,0 +1,176 @@
+package org.candour.deploy.admin;
+
+import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
+import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
+import static org.candour.deploy.admin.PolicyEditingFixture.done;
+import static org.candour.deploy.admin.PolicyEditingFixture.refused;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.PolicyImportResult;
+import org.candour.application.policy.VersionView;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** One user keeps the policy in a file while others rename the schools and the hospitals. */
+@Tag("database")
+@DisplayName("An outdated policy file")
+class StalePolicyFileTest {
+  private static final LocalDate TOMORROW = LocalDate.of(2026, 12, 22);
+  private static final LocalDate FEBRUARY = LocalDate.of(2027, 2, 1);
+  private static final String SCHOOLS = "Schools and colleges";
+
+  private static InstallationFixture own;
+
+  @BeforeAll
+  static void start() throws Exception {
+    own = InstallationFixture.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    own.close();
+  }
+
+  private static PolicyImportResult sent(
+      PolicyEditingFixture office, DraftView draft, String file) {
+    return office
+        .casework()
+        .drafts()
+        .mergeImport(
+            office.who(ANN),
+            draft,
+            policyText -> Optional.of(new PolicyText(file, policyText.examples())));
+  }
+
+  @Test
+  void keeps_in_a_draft_what_others_changed_whatever_it_is_called() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northfile");
+    DraftView taken = office.begun(office.inForce());
+    String file = taken.policy().text();
+    DraftView now = office.changed(BEN, taken, SCHOOLS, "All schools");
+
+    PolicyImportResult both = sent(office, now, file.replace("name: Hospitals", "name: Trusts"));
+    assertFalse(both.asks());
+    assertTrue(both.older());
+    assertEquals(
+        now.policy().text().replace("name: Hospitals", "name: Trusts"), both.policy().text());
+
+    PolicyImportResult same = sent(office, now, file.replace(SCHOOLS, "Schools"));
+    assertTrue(same.asks(), "both changed one part");
+    assertEquals(1, same.clashes().size());
+
+    PolicyImportResult back = sent(office, now, file);
+    assertTrue(back.asks(), "nothing in it is new");
+    assertEquals(file, back.policy().text());
+    assertEquals(1, back.undoes().size(), back::toString);
+
+    PolicyImportResult newest =
+        sent(office, now, now.policy().text().replace("Hospitals", "Trusts"));
+    assertFalse(newest.asks() || newest.older());
+  }
+
+  /** The form shows the newest text, and a user pastes their outdated copy over it. */
+  @Test
+  void keeps_what_others_changed_also_where_it_is_pasted() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "westfile");
+    DraftView taken = office.begun(office.inForce());
+    String old = taken.policy().text();
+    DraftView now = office.changed(BEN, taken, SCHOOLS, "All schools");
+
+    PolicyImportResult both =
+        pasted(office, ANN, now, old.replace("Hospitals", "Trusts")).orElseThrow();
+    assertTrue(both.older() && !both.asks());
+    assertEquals(now.policy().text().replace("Hospitals", "Trusts"), both.policy().text());
+    PolicyImportResult back = pasted(office, ANN, now, old).orElseThrow();
+    assertTrue(back.asks());
+    assertEquals(1, back.undoes().size(), back::toString);
+
+    String further = now.policy().text().replace("Hospitals", "Trusts");
+    assertEquals(Optional.empty(), pasted(office, ANN, now, further), "made from what is shown");
+    assertEquals(Optional.empty(), pasted(office, BEN, now, old), "only their own is taken back");
+  }
+
+  private static Optional<PolicyImportResult> pasted(
+      PolicyEditingFixture office, PersonId who, DraftView draft, String text) {
+    return office
+        .casework()
+        .drafts()
+        .mergeImport(
+            office.who(who),
+            draft,
+            draft.draft().revision(),
+            policyText -> Optional.of(new PolicyText(text, policyText.examples())));
+  }
+
+  private static Command.ProposeText proposed(String text, boolean undoes) {
+    return new Command.ProposeText(text, Optional.empty(), FEBRUARY, "Another name.", undoes);
+  }
+
+  @Test
+  void does_not_show_the_approver_what_an_earlier_version_changed() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "midfile");
+    String file = office.begun(office.inForce()).policy().text();
+    String old = InstallationFixture.TEXTS.framework(ByteString.utf8(file)).changes();
+    Command.ProposeText proposed =
+        new Command.ProposeText(
+            file.replace(SCHOOLS, "All schools"), Optional.empty(), FEBRUARY, old, false);
+    String sent = done(office.version(ANN, proposed)).policy().orElseThrow().text();
+    String says = InstallationFixture.TEXTS.framework(ByteString.utf8(sent)).changes();
+    assertTrue(says.startsWith("Changes in “"), says);
+  }
+
+  @Test
+  void is_refused_for_its_day_where_another_version_begins_then() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "eastfile");
+    DraftView first = office.begun(office.inForce());
+    String file = first.policy().text().replace(SCHOOLS, "All schools");
+    office.approved(office.changed(ANN, first, SCHOOLS, "All schools"), FEBRUARY);
+
+    String further = file.replace("name: Hospitals", "name: Trusts");
+    String why = refused(office.version(ANN, proposed(further, false)));
+    assertTrue(why.contains("no two versions begin on one day"), why);
+    assertFalse(why.contains("a later version"), why);
+  }
+
+  @Test
+  void is_proposed_on_the_version_before_it_and_leaves_nothing_behind_where_it_is_refused() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "southfile");
+    DraftView first = office.begun(office.inForce());
+    String file = first.policy().text();
+    office.approved(office.changed(ANN, first, SCHOOLS, "All schools"), TOMORROW);
+    PolicyEditingFixture later = office.later(7);
+    DraftView open = later.begun(later.inForce());
+    int drafts = later.casework().drafts().all(later.who(ANN)).size();
+
+    String why = refused(later.version(ANN, proposed(file, false)));
+    assertTrue(why.contains("a later version says") && why.contains("All schools"), why);
+    String broken = file.replaceFirst("who: [a-z-]+", "who: nobody-known");
+    assertTrue(refused(later.version(ANN, proposed(broken, false))).contains("nobody known"));
+    assertEquals(drafts, later.casework().drafts().all(later.who(ANN)).size());
+
+    VersionView waits =
+        done(later.version(ANN, proposed(file.replace("name: Hospitals", "name: Trusts"), false)));
+    String text = waits.policy().orElseThrow().text();
+    assertTrue(text.contains("name: Trusts") && text.contains("All schools"), text);
+    assertEquals(
+        Optional.of(open.draft()),
+        later.casework().drafts().open(later.who(ANN)).map(DraftView::draft));
+    done(
+        later.version(BEN, new Command.ReturnVersion(waits.version(), waits.sha256(), "Not now.")));
+
+    VersionView back = done(later.version(ANN, proposed(file, true)));
+    assertTrue(back.policy().orElseThrow().text().contains(SCHOOLS), "as somebody meant it");
+  }
+}

@@ -1,0 +1,44 @@
+package org.candour.deploy.architecture;
+
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Packages are acyclic and class names are unambiguous")
+class PackagesTest {
+  private static final JavaClasses ALL =
+      new ClassFileImporter()
+          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .importPackages("org.candour");
+
+  @Test
+  void there_are_no_package_cycles() {
+    slices().matching("org.candour.(**)").should().beFreeOfCycles().check(ALL);
+  }
+
+  @Test
+  void no_two_class_names_differ_only_in_case() {
+    Map<String, List<String>> byName =
+        ALL.stream()
+            .filter(JavaClass::isTopLevelClass)
+            .filter(found -> !found.getSimpleName().equals("package-info"))
+            .collect(
+                Collectors.groupingBy(
+                    found -> found.getSimpleName().toUpperCase(Locale.ROOT),
+                    Collectors.mapping(JavaClass::getName, Collectors.toList())));
+    assertFalse(byName.isEmpty());
+    byName.values().removeIf(names -> names.size() == 1);
+    assertEquals(Map.of(), byName);
+  }
+}

@@ -1,0 +1,224 @@
+package org.candour.deploy.audittrail;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.Casework;
+import org.candour.application.audittrail.CaseExportService;
+import org.candour.application.audittrail.TreeHeadSigner;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.PaperView;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ListRows;
+import org.candour.application.store.ReadKind;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.CloseableStore;
+import org.candour.proof.VerificationReport;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Runs on the embedded database, with data that the service itself wrote. */
+@DisplayName("The audit trail that the service writes")
+class AuditTrailIT {
+  private static final PartnershipId MK = new PartnershipId("mk-together");
+  private static final TenantUser TEAM = new TenantUser(MK, new PersonId("grace-adeyemi"));
+
+  private static DemoStoreFixture ground;
+  private static CloseableStore store;
+  private static Casework casework;
+  private static TreeHeadSigner heads;
+  private static CaseExportService exports;
+
+  @BeforeAll
+  static void create_the_demo_cases() throws IOException {
+    ground = DemoStoreFixture.create();
+    store = ground.store();
+    casework = ground.casework();
+    heads = ground.heads();
+    exports = ground.exports();
+  }
+
+  @AfterAll
+  static void close() {
+    ground.close();
+  }
+
+  /** Returns the business unit users. */
+  private static List<TenantUser> people() {
+    return ground
+        .everybody()
+        .filter(w -> casework.partnerships().caller(w).map(d -> d.runs()).orElse(false))
+        .toList();
+  }
+
+  @Test
+  void verifies_in_every_partnership_with_one_command() {
+    heads
+        .partnerships()
+        .forEach(
+            partnership ->
+                assertEquals(Optional.empty(), heads.signIfChanged(partnership).refused()));
+    assertEquals("0", ground.verified(""));
+  }
+
+  @Test
+  void verifies_in_a_seeded_partnership_of_several_slices_while_it_grows() throws SQLException {
+    PartnershipId seeded = new PartnershipId("seeded-" + System.nanoTime() % 1_000_000_000);
+    // a case with no erasures, because erased values cannot be copied
+    String model =
+        casework.lists().cases(TEAM, "", 1).rows().stream()
+            .map(row -> casework.cases().view(TEAM, row.reference()).orElseThrow())
+            .filter(v -> v.history().stream().noneMatch(e -> e.what() instanceof ValuesErased))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    try (Connection to = ground.connect()) {
+      PartnershipSeeder.fill(store, to, MK, model, seeded, 90, 40);
+      PartnershipSeeder.fill(store, to, MK, model, new PartnershipId(seeded + "-long"), 2, 3_500);
+    }
+    for (PartnershipId partnership : List.of(seeded, new PartnershipId(seeded + "-long"))) {
+      assertEquals(1, heads.signIfChanged(partnership).signed().orElseThrow().head().counter());
+      String id = PartnershipSeeder.id(1);
+      store.inTransaction(
+          tx -> {
+            tx.journals()
+                .append(
+                    partnership,
+                    PartnershipSeeder.after(partnership, tx.journals().of(partnership, id)),
+                    List.of());
+            return id;
+          });
+      assertEquals(2, heads.signIfChanged(partnership).signed().orElseThrow().head().counter());
+      assertEquals("0", ground.verified(partnership.value()));
+    }
+  }
+
+  @Test
+  void verifies_in_the_export_of_every_case_and_the_proof_of_every_decision() throws IOException {
+    int cases = 0;
+    int byBodies = 0;
+    int decisions = 0;
+    for (TenantUser who : people()) {
+      for (ListRows.CaseRow row : casework.lists().cases(who, "", 1).rows()) {
+        CaseExportService.Download file = exports.ofCase(who, row.reference()).orElseThrow();
+        VerificationReport checked = ground.check(file, who.partnership());
+        assertEquals(List.of(), checked.faults(), row.reference());
+        assertEquals(List.of(), checked.notes(), row.reference());
+        cases++;
+        for (JournalEntry entry :
+            casework.cases().view(who, row.reference()).orElseThrow().history()) {
+          Optional<CaseExportService.Download> proof =
+              exports.ofDecision(who, row.reference(), entry.place());
+          boolean decides =
+              entry.what() instanceof JournalEvent.DecisionMade
+                  || entry.what() instanceof JournalEvent.DisagreementSettled;
+          assertEquals(decides, proof.isPresent(), row.reference() + " " + entry.place());
+          if (decides) {
+            decisions++;
+            assertEquals(List.of(), ground.check(proof.get(), who.partnership()).faults());
+          }
+          if (entry.what() instanceof JournalEvent.DecisionMade made
+              && made.sitting().isPresent()) {
+            byBodies++;
+            String found = String.join("\n", ground.check(proof.get(), who.partnership()).found());
+            assertTrue(found.contains("is of people whose arrival stands"), found);
+            String summary = DemoStoreFixture.file(proof.get(), "summary.txt");
+            for (String says :
+                List.of("Decided: ", "Present: ", "Votes: ", "Facts as known then", "Rule ")) {
+              assertTrue(summary.contains(says), says + " in\n" + summary);
+            }
+          }
+        }
+      }
+    }
+    assertTrue(cases >= 4 && decisions >= 2 && byBodies >= 1, cases + " " + decisions);
+  }
+
+  @Test
+  void is_never_exported_to_another_partnership_and_each_export_is_logged() {
+    String reference = ground.refer(TEAM, "Ignatius Pomfret").reference();
+    TenantUser elsewhere =
+        people().stream().filter(w -> !w.partnership().equals(MK)).findFirst().orElseThrow();
+    assertTrue(exports.ofCase(elsewhere, reference).isEmpty());
+    assertTrue(exports.ofCase(new TenantUser(MK, elsewhere.person()), reference).isEmpty());
+    assertTrue(exports.ofDecision(TEAM, reference, 1).isEmpty(), "entry 1 is no decision");
+    String id = casework.cases().view(TEAM, reference).orElseThrow().id();
+    exports.ofCase(TEAM, reference);
+    Set<ReadKind> opened = EnumSet.noneOf(ReadKind.class);
+    store.inTransaction(tx -> tx.requests().reads(MK, id, 1)).forEach(r -> opened.add(r.what()));
+    assertTrue(opened.contains(ReadKind.EXPORT), opened::toString);
+  }
+
+  @Test
+  void gives_an_entry_of_which_answers_are_withheld_by_its_hash_alone() throws IOException {
+    PartnershipId partnership = new PartnershipId("stockport");
+    TenantUser team = new TenantUser(partnership, new PersonId("ben-yardley"));
+    TenantUser other = new TenantUser(partnership, new PersonId("chloe-benson"));
+    Value text = new Value.Text("Told in confidence.");
+    Command.Refer form =
+        new Command.Refer(
+            "case-referral",
+            "police-service",
+            Map.of("scr-likely", new Value.YesNo(false)),
+            Map.of(
+                "reason", text,
+                "safeguarding-lead", text,
+                "lead-view", text,
+                "significant-learning", text,
+                "child-name", new Value.Text("Child Larch"),
+                "family", new Value.Nil(),
+                "incident-kind", new Value.Choice("critical-incident"),
+                "summary", text));
+    String reference =
+        DemoStoreFixture.done(casework.cases().refer(team, form, CommandOptions.now())).reference();
+    assertTrue(exports.ofCase(other, reference).isEmpty(), "it does not concern their agency");
+    Command.OnCase named =
+        new Command.NameAgencies("review-1", Set.of("safeguarding-children-unit"));
+    DemoStoreFixture.done(casework.cases().execute(team, reference, named, CommandOptions.now()));
+    CaseView seen = casework.cases().view(other, reference).orElseThrow();
+    Set<Long> partly = seen.partly();
+    assertEquals(1, partly.size());
+    assertFalse(seen.papers().get(0).against().isEmpty(), "they are told that it is for others");
+    PaperView withheld =
+        casework.cases().paper(other, reference, "review-1", "referral-form").orElseThrow();
+    assertEquals(List.of(), withheld.drawn());
+    PaperView shown =
+        casework.cases().paper(team, reference, "review-1", "referral-form").orElseThrow();
+    assertTrue(shown.drawn().toString().contains("Told in confidence."), shown.drawn()::toString);
+    assertTrue(casework.cases().paper(team, reference, "review-1", "no-such-paper").isEmpty());
+    Set<String> papers = new HashSet<>();
+    store
+        .inTransaction(tx -> tx.requests().reads(partnership, seen.id(), 1))
+        .forEach(r -> papers.add(r.what() + " " + r.part() + " " + r.refused()));
+    assertTrue(papers.contains("PAPER Referral form true"), papers::toString);
+    assertTrue(papers.contains("PAPER Referral form false"), papers::toString);
+    assertEquals(2, papers.stream().filter(r -> r.startsWith("PAPER")).count());
+    String placeField = "\"place\":" + partly.iterator().next() + ",";
+    CaseExportService.Download file = exports.ofCase(other, reference).orElseThrow();
+    assertEquals(List.of(), ground.check(file, partnership).faults());
+    assertFalse(DemoStoreFixture.file(file, "values.jsonl").contains(placeField));
+    assertFalse(DemoStoreFixture.file(file, "summary.txt").contains("Told in confidence."));
+    assertTrue(
+        DemoStoreFixture.file(exports.ofCase(team, reference).orElseThrow(), "values.jsonl")
+            .contains(placeField));
+  }
+}

@@ -1,0 +1,211 @@
+package org.candour.deploy.audittrail;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.deploy.launch.DemoSignInClient;
+import org.candour.deploy.launch.RunningService;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the commands as an operator would, while the service is in use. */
+@Tag("long")
+@DisplayName("The commands that back up and restore")
+class BackupCommandIT {
+  private static final String CASES = "/api/partnerships/mk-together/cases";
+  private static final Pattern REFERENCE = Pattern.compile("MK-\\d{4}-\\d{4}");
+  private static final String SECRET = "Told by Zebedee Quillfeather.";
+
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final Path folder = Path.of("target/it", "backup-" + UUID.randomUUID());
+  private final Path home = folder.resolve("home");
+  private final Path other = folder.resolve("other-home");
+  private final Path backup = folder.resolve("backup");
+
+  @Test
+  void back_up_a_running_service_and_restore_to_an_empty_directory_where_the_audit_trail_continues()
+      throws Exception {
+    List<String> before;
+    String erased;
+    String later;
+    try (RunningService service = start(home)) {
+      String token = token(service.baseUrl());
+      erased = refer(service.baseUrl(), token);
+      AtomicBoolean enough = new AtomicBoolean();
+      ExecutorService people = Executors.newSingleThreadExecutor();
+      Future<List<String>> work = people.submit(() -> referring(service.baseUrl(), token, enough));
+      before = List.of(erased, refer(service.baseUrl(), token));
+      run(0, "The record in it was checked", List.of(), home, "backup", backup.toString());
+      enough.set(true);
+      assertFalse(work.get().isEmpty(), "people went on meanwhile");
+      people.shutdown();
+      a_full_disk_leaves_no_backup();
+      erase(service.baseUrl(), token, erased);
+      later = refer(service.baseUrl(), token);
+      awaitSigned();
+    }
+    run(2, "never writes over anything", List.of(), home, "restore", backup.toString());
+    copy(home.resolve("heads"), other.resolve("heads"));
+    run(0, "Everything is here as it was", List.of(), other, "restore", backup.toString());
+    try (RunningService service = start(other)) {
+      String token = token(service.baseUrl());
+      for (String reference : before) {
+        assertEquals(200, get(service.baseUrl(), token, reference).statusCode());
+      }
+      assertEquals(404, get(service.baseUrl(), token, later).statusCode());
+      String journal = get(service.baseUrl(), token, erased + "/journal").body();
+      assertFalse(journal.contains(SECRET), "what was erased since the backup");
+      assertTrue(get(service.baseUrl(), token, before.get(1) + "/journal").body().contains(SECRET));
+      refer(service.baseUrl(), token);
+    }
+    run(0, "The database was restored from a backup", List.of(), other, "verify", "mk-together");
+  }
+
+  private static RunningService start(Path home) {
+    return RunningService.start(
+        home, RunningService.freePort(), Map.of("CANDOUR_HEADS_SECONDS", "1"));
+  }
+
+  private void a_full_disk_leaves_no_backup() throws Exception {
+    Path full = folder.resolve("full");
+    run(
+        2,
+        "No backup was made.",
+        List.of("sh", "-c", "ulimit -f 100; exec \"$@\"", "sh"),
+        home,
+        "backup",
+        full.toString());
+    assertFalse(Files.exists(full));
+  }
+
+  private String token(URI address) throws Exception {
+    return DemoSignInClient.of(http, address)
+        .token(new DemoSignInClient.Person("mk-together", "grace-adeyemi"));
+  }
+
+  private List<String> referring(URI address, String token, AtomicBoolean enough) throws Exception {
+    List<String> all = new ArrayList<>();
+    while (!enough.get()) {
+      all.add(refer(address, token));
+    }
+    return all;
+  }
+
+  private String refer(URI address, String token) throws Exception {
+    String response =
+        post(
+            address,
+            token,
+            "",
+            "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child',"
+                + " 'abuse': 'known', 'seriously-harmed': true}, 'answers': {'reason': '"
+                + SECRET
+                + "'}}");
+    Matcher reference = REFERENCE.matcher(response);
+    assertTrue(reference.find(), response);
+    return reference.group();
+  }
+
+  private void erase(URI address, String token, String reference) throws Exception {
+    String seen = get(address, token, reference).headers().firstValue("ETag").orElseThrow();
+    post(
+        address,
+        token,
+        "/" + reference + "/entries",
+        "{'do': 'erase', 'values': [{'place': 3, 'field': 'reason'}], 'reason': 'They asked.',"
+            + " 'confirm': 'cannot be undone'}",
+        "If-Match",
+        seen);
+  }
+
+  private String post(URI address, String token, String path, String json, String... headers)
+      throws Exception {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(address.resolve(CASES + path))
+            .header("Authorization", "Bearer " + token)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    HttpResponse<String> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    if (answer.statusCode() == 429) { // referrals are rate-limited per user
+      Thread.sleep(1_000);
+      return post(address, token, path, json, headers);
+    }
+    assertEquals(2, answer.statusCode() / 100, answer.body());
+    return answer.body();
+  }
+
+  private HttpResponse<String> get(URI address, String token, String path) throws Exception {
+    return http.send(
+        HttpRequest.newBuilder(address.resolve(CASES + "/" + path))
+            .header("Authorization", "Bearer " + token)
+            .build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  /** Waits until the latest entry is covered by a signed tree head outside the database. */
+  private void awaitSigned() throws Exception {
+    Path heads = home.resolve("heads/mk-together.heads");
+    long size = Files.size(heads);
+    for (int i = 0; i < 300 && Files.size(heads) == size; i++) {
+      Thread.sleep(100);
+    }
+    assertTrue(Files.readString(home.resolve("heads/mk-together.erased")).length() > 0);
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    Files.createDirectories(to);
+    try (Stream<Path> files = Files.list(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(file.getFileName()));
+      }
+    }
+  }
+
+  private void run(int code, String words, List<String> by, Path home, String... arguments)
+      throws Exception {
+    List<String> command = new ArrayList<>(by);
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(
+        "-XX:-UsePerfData"); // otherwise the JVM's perf data file is the first to exceed the size
+    // limit
+    command.add("-Dcandour.home=" + home);
+    command.add("-jar");
+    command.add(Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString());
+    command.addAll(List.of(arguments));
+    Path output = folder.resolve("said.txt");
+    Process process =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    assertTrue(process.waitFor(10, TimeUnit.MINUTES), "it hangs");
+    String printed = Files.readString(output);
+    assertEquals(code, process.exitValue(), printed);
+    assertTrue(printed.contains(words), printed);
+    assertFalse(printed.contains("\tat "), printed);
+  }
+}

@@ -1,0 +1,301 @@
+package org.candour.deploy.audittrail;
+
+import static org.candour.deploy.audittrail.DemoStoreFixture.done;
+import static org.candour.deploy.audittrail.DemoStoreFixture.file;
+import static org.candour.deploy.audittrail.DemoStoreFixture.keyed;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.audittrail.CaseExportService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.meetings.BodyView;
+import org.candour.application.people.PeopleView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.PersonNamed;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
+import org.candour.proof.VerificationReport;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Runs on the embedded database and searches every column of every table. */
+@DisplayName("Erased data is gone, and the audit trail still verifies")
+class ErasureIT {
+  private static final PartnershipId MK = new PartnershipId("mk-together");
+  private static final TenantUser TEAM = new TenantUser(MK, new PersonId("grace-adeyemi"));
+  private static final String NAME = "Zebedee Quillfeather";
+  private static final String REASON = "Erasure granted on 3 March.";
+
+  private static DemoStoreFixture ground;
+  private static Casework casework;
+
+  @BeforeAll
+  static void create_the_demo_cases() throws IOException {
+    ground = DemoStoreFixture.create();
+    casework = ground.casework();
+  }
+
+  @AfterAll
+  static void close() {
+    ground.close();
+  }
+
+  /** Returns the location of every answer in the case that contains the name. */
+  private static List<Command.Erase.Answer> named(CaseView view, String name) {
+    List<Command.Erase.Answer> answers = new ArrayList<>();
+    view.history()
+        .forEach(
+            e ->
+                e.what()
+                    .answers()
+                    .forEach(
+                        (field, value) -> {
+                          if (value.words().contains(name)) {
+                            answers.add(new Command.Erase.Answer(e.place(), field));
+                          }
+                        }));
+    return answers;
+  }
+
+  @Test
+  void of_a_case() throws IOException, SQLException {
+    CaseView view = ground.refer(TEAM, NAME);
+    String reference = view.reference();
+    view =
+        done(
+            casework
+                .cases()
+                .execute(
+                    TEAM,
+                    reference,
+                    new Command.Correct(2, "subject-name", new Value.Text(NAME + " the second")),
+                    keyed("correct-" + System.nanoTime())));
+    ground.heads().signIfChanged(MK);
+    List<Command.Erase.Answer> all = named(view, NAME);
+    assertEquals(3, all.size(), all.toString());
+    assertFalse(ground.columnsContaining(NAME).isEmpty(), "the search finds it while it is there");
+    assertTrue(replies(reference) > 0);
+
+    CaseView after =
+        done(
+            casework
+                .cases()
+                .execute(
+                    TEAM,
+                    reference,
+                    new Command.Erase(all, REASON),
+                    CommandOptions.now().withVersionTag(view.tag())));
+
+    assertEquals(List.of(), ground.columnsContaining(NAME));
+    assertEquals(0, replies(reference));
+    assertEquals(List.of(), named(after, NAME));
+    JournalEntry last = after.history().get(after.history().size() - 1);
+    assertEquals(3, ((JournalEvent.ValuesErased) last.what()).erased().size());
+    assertEquals(TEAM.person(), last.stamp().by().person());
+    assertEquals(REASON, last.what().answers().get("reason").words());
+
+    CaseExportService.Download file = ground.exports().ofCase(TEAM, reference).orElseThrow();
+    VerificationReport checked = ground.check(file, MK);
+    assertEquals(List.of(), checked.faults());
+    assertTrue(
+        String.join("\n", checked.found()).contains("3 values erased with a record of who and why"),
+        checked.found().toString());
+    assertFalse(file(file, "summary.txt").contains(NAME));
+    assertTrue(file(file, "summary.txt").contains("Erased"));
+    assertFalse(file(file, "values.jsonl").contains(base64(NAME)));
+    assertEquals("0", ground.verified(MK.value()));
+  }
+
+  private static String base64(String text) {
+    return java.util.Base64.getEncoder()
+        .withoutPadding()
+        .encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void only_by_the_business_unit_and_not_after_a_concurrent_change() {
+    String other = "Barnaby Thistlewood";
+    CaseView view = ground.refer(TEAM, other);
+    TenantUser somebody =
+        ground
+            .everybody()
+            .filter(w -> w.partnership().equals(MK))
+            .filter(w -> !casework.partnerships().caller(w).map(d -> d.runs()).orElse(true))
+            .filter(w -> casework.cases().view(w, view.reference()).isPresent())
+            .findFirst()
+            .orElseThrow();
+    Command.Erase erase = new Command.Erase(named(view, other), "Because.");
+    assertTrue(
+        casework.cases().execute(somebody, view.reference(), erase, CommandOptions.now())
+            instanceof Outcome.Refused);
+    assertTrue(
+        casework
+                .cases()
+                .execute(TEAM, view.reference(), erase, CommandOptions.now().withVersionTag("0000"))
+            instanceof Outcome.Changed);
+    assertEquals(
+        2, named(casework.cases().view(TEAM, view.reference()).orElseThrow(), other).size());
+  }
+
+  private static long replies(String reference) throws SQLException {
+    return ground.count("select count(*) from reply where body = '" + reference + "'");
+  }
+
+  /** Returns the partnership's people and the last sequence number of their journal. */
+  private static PeopleView people() {
+    return casework.people().view(TEAM, Optional.empty()).orElseThrow();
+  }
+
+  private static PeopleView named(PersonId person, String name) {
+    return done(
+        casework
+            .people()
+            .execute(
+                TEAM, new Command.NamePerson(person, name), keyed("name-" + System.nanoTime())));
+  }
+
+  private static List<Command.Erase.Answer> namesOf(PersonId person) {
+    return casework.record().ofPartnership(TEAM).orElseThrow().entries().stream()
+        .filter(
+            e -> e.what() instanceof PersonNamed personNamed && personNamed.person().equals(person))
+        .map(e -> new Command.Erase.Answer(e.place(), PersonNamed.NAME))
+        .toList();
+  }
+
+  @Test
+  void of_people_whose_names_are_then_shown_nowhere() throws SQLException {
+    String name = "Ottoline Marchbanks";
+    PersonId person = new PersonId("erased-" + System.nanoTime());
+    named(person, name);
+    named(person, name + " the second");
+    assertFalse(ground.columnsContaining(name).isEmpty(), "the search finds it while it is there");
+    assertTrue(replies("people") > 0);
+    List<Command.Erase.Answer> all = namesOf(person);
+    assertEquals(2, all.size());
+
+    Command.Erase erase = new Command.Erase(all, REASON);
+    TenantUser other = other();
+    assertTrue(
+        casework.people().execute(other, erase, CommandOptions.now()) instanceof Outcome.Refused);
+    assertTrue(
+        casework.people().execute(TEAM, erase, CommandOptions.now().withVersionTag("0000"))
+            instanceof Outcome.Changed);
+    PeopleView after =
+        done(
+            casework
+                .people()
+                .execute(TEAM, erase, CommandOptions.now().withVersionTag(people().tag())));
+
+    assertEquals(List.of(), ground.columnsContaining(name));
+    assertEquals(0, replies("people"));
+    assertEquals("Name erased", after.names().get(person.value()));
+    assertTrue(after.roster().knows(person), "they are still somebody");
+    assertTrue(
+        casework.people().execute(TEAM, erase, CommandOptions.now().withVersionTag(people().tag()))
+            instanceof Outcome.Refused,
+        "once");
+    ground.heads().signIfChanged(MK);
+    assertEquals("0", ground.verified(MK.value()));
+    assertEquals("Ann Third", named(person, "Ann Third").names().get(person.value()));
+  }
+
+  /** Returns a user of the partnership who is not in the business unit. */
+  private static TenantUser other() {
+    return ground
+        .everybody()
+        .filter(w -> w.partnership().equals(MK))
+        .filter(w -> !casework.partnerships().caller(w).map(d -> d.runs()).orElse(true))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void of_a_duty_that_was_done_and_of_nothing_else_of_it() throws SQLException {
+    String note = "Philomena Tarbuck was interviewed.";
+    String duty = "rapid-review-audit";
+    CommandOptions report = reported(0);
+    BodyView done =
+        done(
+            casework
+                .duties()
+                .recordDone(TEAM, new Command.DoDuty(duty, Optional.of(note)), report));
+    assertFalse(ground.columnsContaining(note).isEmpty(), "the search finds it while it is there");
+    JournalEntry entry = done.done().get(0);
+    assertEquals(note, entry.what().answers().get(JournalEvent.DutyDone.NOTE).words());
+    Command.Erase erase =
+        new Command.Erase(
+            List.of(new Command.Erase.Answer(entry.place(), JournalEvent.DutyDone.NOTE)), REASON);
+    assertTrue(
+        casework.duties().erase(other(), duty, erase, CommandOptions.now())
+            instanceof Outcome.Refused);
+
+    BodyView after = done(casework.duties().erase(TEAM, duty, erase, CommandOptions.now()));
+
+    assertEquals(List.of(), ground.columnsContaining(note));
+    assertEquals(done.done().size(), after.done().size(), "that it was done stays");
+    ground.heads().signIfChanged(MK);
+    assertEquals("0", ground.verified(MK.value()));
+  }
+
+  @Test
+  void of_withdrawn_entries_too_and_the_erasure_itself_stays() throws SQLException {
+    String note = "Cuthbert Oakapple was seen.";
+    String duty = "rapid-review-audit";
+    BodyView done =
+        done(
+            casework
+                .duties()
+                .recordDone(TEAM, new Command.DoDuty(duty, Optional.of(note)), reported(1)));
+    long place = done.done().get(0).place();
+    BodyView back =
+        done(casework.duties().withdraw(TEAM, withdrawal(duty, place), CommandOptions.now()));
+    assertEquals(
+        List.of(place),
+        back.notCounted().stream().map(JournalEntry::place).limit(1).toList(),
+        note);
+    Command.Erase erase =
+        new Command.Erase(
+            List.of(new Command.Erase.Answer(place, JournalEvent.DutyDone.NOTE)), REASON);
+    done(casework.duties().erase(TEAM, duty, erase, CommandOptions.now()));
+    assertEquals(List.of(), ground.columnsContaining(note));
+    for (long later = place; later < place + 4; later++) {
+      assertTrue(
+          casework.duties().withdraw(TEAM, withdrawal(duty, later), CommandOptions.now())
+              instanceof Outcome.Refused,
+          "neither what was taken back, nor that, nor the erasure is taken back");
+    }
+  }
+
+  private static Command.TakeBackDuty withdrawal(String duty, long place) {
+    return new Command.TakeBackDuty(duty, place);
+  }
+
+  private static CommandOptions reported(int daysAgo) {
+    return new CommandOptions(
+        EntryBasis.REPORT,
+        Optional.of(new OnDate(LocalDate.now(LondonTime.LONDON).minusDays(daysAgo))),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of("duty-" + System.nanoTime()));
+  }
+}

@@ -1,0 +1,137 @@
+package org.candour.deploy.benchmark;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import javax.imageio.ImageIO;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.apache.pdfbox.pdmodel.font.PDType1Font;
+import org.apache.pdfbox.pdmodel.font.Standard14Fonts.FontName;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Benchmarks the wait from button press to PDF for a pack of about 300 pages with a long
+ * chronology, attachments and scans. It is the first pack after startup, with a 512 MB heap. Run by
+ * {@code deploy/measure packs}.
+ */
+@DisplayName("Benchmark of packs")
+@EnabledIfSystemProperty(named = "candour.measure", matches = "true")
+class PackBenchmark {
+  private static final int ENTRIES = 600;
+  private static final int FILES = 20;
+  private static final int PAGES_OF_A_FILE = 9;
+  private static final int SCANS = 20;
+  private static final int SCAN = 2_000_000;
+
+  @Test
+  void the_first_of_300_pages() throws Exception {
+    try (SmallHeapService running = SmallHeapService.start(Map.of())) {
+      SimulatedAgencyUser agency = SimulatedAgencyUser.asked(running.door());
+      answers(agency);
+      PageClient manager = running.manager();
+      attaches(manager, agency.aCase() + "/files");
+      double before = running.peakMemory();
+      double worked = running.processorTime();
+      long begin = System.nanoTime();
+      String pack = manager.send(agency.answer().replaceFirst("/steps/.*", "/packs"), Map.of());
+      String page = awaitPack(manager, pack);
+      double seconds = (System.nanoTime() - begin) / 1e9;
+      worked = running.processorTime() - worked;
+      double most = running.peakMemory();
+      byte[] file = manager.file(PageClient.link(page, "[^\"]+/pdf")).readAllBytes();
+      Files.write(Path.of("target", "measured-pack.pdf"), file); // for visual inspection
+      try (PDDocument pdf = Loader.loadPDF(file)) {
+        assertTrue(pdf.getNumberOfPages() >= 300, pdf.getNumberOfPages() + " pages");
+        System.out.printf(
+            Locale.UK,
+            "a first pack of %d pages and %d MB: %.1f s, and %.1f s of processor time%n"
+                + "  memory of the service: %.0f MB before, %.0f MB at most%n",
+            pdf.getNumberOfPages(),
+            file.length >> 20,
+            seconds,
+            worked,
+            before,
+            most);
+      }
+    }
+  }
+
+  /** Polls until the pack is ready, as the page does. */
+  private static String awaitPack(PageClient manager, String pack)
+      throws IOException, InterruptedException {
+    String page = manager.page(pack);
+    while (page.contains("<progress")) {
+      Thread.sleep(500);
+      page = manager.page(pack);
+    }
+    return page;
+  }
+
+  /** Submits an agency's return with its chronology. */
+  private static void answers(SimulatedAgencyUser agency) throws IOException, InterruptedException {
+    agency.confirmImport(agency.upload("ours.csv", SimulatedAgencyUser.csv(ENTRIES)));
+    Map<String, String> form =
+        PageClient.hidden(agency.pages().page(agency.answer()), "value=\"send\"");
+    form.put("do", "send");
+    form.put("answer-what-is-known", "All that we know stands in the chronology.");
+    agency.pages().send(agency.answer(), form);
+    assertTrue(agency.pages().page(agency.answer()).contains("was sent by"));
+  }
+
+  private static void attaches(PageClient manager, String files)
+      throws IOException, InterruptedException {
+    SampleUpload notes = SampleUpload.of(notes());
+    for (int i = 0; i < FILES; i++) {
+      manager.send(files, "files", "Notes " + i + ".pdf", notes, 303);
+    }
+    SampleUpload scan = SampleUpload.of(scan());
+    for (int i = 0; i < SCANS; i++) {
+      manager.send(files, "files", "Scan " + i + ".jpg", scan, 303);
+    }
+  }
+
+  private static byte[] notes() throws IOException {
+    try (PDDocument pdf = new PDDocument()) {
+      for (int i = 0; i < PAGES_OF_A_FILE; i++) {
+        PDPage page = new PDPage(PDRectangle.A4);
+        pdf.addPage(page);
+        try (PDPageContentStream ink = new PDPageContentStream(pdf, page)) {
+          ink.beginText();
+          ink.setFont(new PDType1Font(FontName.HELVETICA), 11);
+          ink.newLineAtOffset(60, 780);
+          for (int line = 0; line < 50; line++) {
+            ink.showText("What the officer wrote down on that day, line " + line);
+            ink.newLineAtOffset(0, -14);
+          }
+          ink.endText();
+        }
+      }
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      pdf.save(out);
+      return out.toByteArray();
+    }
+  }
+
+  /** Returns an image with the file size of a scanned page. */
+  private static byte[] scan() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ImageIO.write(new BufferedImage(1654, 2339, BufferedImage.TYPE_BYTE_GRAY), "jpeg", out);
+    byte[] noise = new byte[SCAN]; // padding after the end of the image, which decoders ignore
+    new Random(1).nextBytes(noise);
+    out.write(noise);
+    return out.toByteArray();
+  }
+}

@@ -1,0 +1,219 @@
+package org.candour.deploy.benchmark;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.Ids;
+import org.candour.config.published.YamlPolicyTexts;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.deploy.demo.DemoSeeder;
+import org.candour.deploy.demo.NoOpFilesAndPacks;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.persistence.CloseableStore;
+import org.candour.persistence.StandaloneStoreFactory;
+
+/**
+ * Benchmark fixture: the service without its application server, on the embedded database. It has
+ * the demo partnerships and two copies of one of them, with a thousand and twenty thousand open
+ * cases. The copied cases are the rows of the open demo cases under new ids.
+ */
+record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseRowsSnapshot> cases)
+    implements AutoCloseable {
+  static final String SMALL = "small";
+  static final String LARGE = "large";
+  static final String SHORT_LIST = "short-list";
+  static final String LONG_LIST = "long-list";
+  static final int FEW = 1_000;
+  static final int MANY = 20_000;
+  static final int MOST = 150_000;
+  static final String MODEL = "mk-together";
+  private static final PersonId PERSON = new PersonId("grace-adeyemi");
+
+  /**
+   * Returns the access scope whose lists are measured: a business unit member, who can access every
+   * case.
+   */
+  static AccessScope team() {
+    return new AccessScope(PERSON, true, Set.of(), LocalDate.now(ZoneOffset.UTC));
+  }
+
+  static StoreBenchmarkFixture create() throws SQLException {
+    InstantSource clock = InstantSource.system();
+    YamlPolicyTexts texts = new YamlPolicyTexts();
+    CloseableStore store =
+        StandaloneStoreFactory.open(setting("url"), setting("user"), setting("password"), 6);
+    Casework casework = new Casework(store, new ReferenceDataCache(texts), clock);
+    // it reads no settings when called directly
+    new DemoSeeder(
+            null,
+            new PartnershipProvisioner(store, texts, clock),
+            casework,
+            new NoOpFilesAndPacks(),
+            clock)
+        .open();
+    StoreBenchmarkFixture ground = new StoreBenchmarkFixture(store, casework, new ArrayList<>());
+    ground.copyPartnerships();
+    return ground;
+  }
+
+  static Connection connect() throws SQLException {
+    Connection connection =
+        DriverManager.getConnection(setting("url"), setting("user"), setting("password"));
+    connection.setAutoCommit(false);
+    return connection;
+  }
+
+  private static String setting(String name) {
+    return System.getProperty("candour.jdbc." + name);
+  }
+
+  private void copyPartnerships() throws SQLException {
+    try (Connection connection = connect()) {
+      copyPartnership(connection, SMALL);
+      copyPartnership(connection, LARGE);
+      for (String id : openCases(connection)) {
+        cases.add(CaseRowsSnapshot.of(connection, MODEL, id));
+      }
+      connection.commit();
+    }
+  }
+
+  private static void copyPartnership(Connection connection, String copy) throws SQLException {
+    for (String table : List.of("partnership", "framework", "calendar", "person", "appointment")) {
+      CopiedTableRows.of(connection, table, "true", MODEL)
+          .write(connection, (column, v) -> column.equals("partnership") ? copy : v);
+    }
+    copyJournal(connection, copy);
+  }
+
+  /** Copies the partnership's own journal, which authorises users to close its days. */
+  private static void copyJournal(Connection connection, String copy) throws SQLException {
+    String modelJournal = Ids.ofPartnership(new PartnershipId(MODEL));
+    String copyJournalId = Ids.ofPartnership(new PartnershipId(copy));
+    for (String table : List.of("subject", "journal_entry", "personal_value")) {
+      String key = table.equals("subject") ? "id" : "subject";
+      CopiedTableRows.of(connection, table, key + " = ?", MODEL, modelJournal)
+          .write(
+              connection,
+              (column, v) ->
+                  column.equals("partnership") ? copy : column.equals(key) ? copyJournalId : v);
+    }
+  }
+
+  private static List<String> openCases(Connection connection) throws SQLException {
+    List<String> ids = new ArrayList<>();
+    try (PreparedStatement asked =
+        connection.prepareStatement(
+            "select id from review_case where partnership = ? and status = 'open'")) {
+      asked.setString(1, MODEL);
+      try (ResultSet found = asked.executeQuery()) {
+        while (found.next()) {
+          ids.add(found.getString(1));
+        }
+      }
+    }
+    return ids;
+  }
+
+  void seed() throws SQLException {
+    try (Connection connection = connect()) {
+      CaseRowsSnapshot.seed(connection, cases, SMALL, FEW);
+      CaseRowsSnapshot.seed(connection, cases, LARGE, MANY);
+    }
+  }
+
+  /**
+   * Seeds two more partnerships for the list benchmarks only. No cases are opened in them during
+   * the run.
+   */
+  void seedLists() throws SQLException {
+    try (Connection connection = connect()) {
+      for (String copy : List.of(SHORT_LIST, LONG_LIST)) {
+        copyPartnership(connection, copy);
+        CaseRowsSnapshot.seed(connection, cases, copy, CaseRowsSnapshot.BLOCK);
+      }
+      for (int copy = 1; copy < MOST / CaseRowsSnapshot.BLOCK; copy++) {
+        cases.get(0).multiply(connection, LONG_LIST, copy);
+      }
+    }
+  }
+
+  static TenantUser who(String partnership) {
+    return new TenantUser(new PartnershipId(partnership), PERSON);
+  }
+
+  /** Returns the rows per case in one table, or in all tables if none is named. */
+  double rows(String table) {
+    return cases.stream()
+        .mapToInt(caseRowsSnapshot -> caseRowsSnapshot.count(table))
+        .average()
+        .orElseThrow();
+  }
+
+  CaseView read(int number) {
+    return casework.cases().view(who(SMALL), CaseRowsSnapshot.reference(number)).orElseThrow();
+  }
+
+  CaseView open() {
+    return done(casework.cases().refer(who(SMALL), REFERRAL, CommandOptions.now()));
+  }
+
+  CaseView record(int number) {
+    return done(
+        casework
+            .cases()
+            .execute(who(SMALL), CaseRowsSnapshot.reference(number), FACTS, CommandOptions.now()));
+  }
+
+  static CaseView done(Outcome<CaseView> outcome) {
+    if (outcome instanceof Outcome.Done<CaseView> done) {
+      return done.now();
+    }
+    throw new IllegalStateException(outcome.toString());
+  }
+
+  static final Command.Refer REFERRAL =
+      new Command.Refer(
+          "child-rapid-review",
+          "mkcc",
+          Map.of(
+              "subject", new Value.Choice("child"),
+              "subject-name", new Value.Text("Child Aspen"),
+              "born", new Value.Moment(new OnDate(LocalDate.of(2024, 3, 11))),
+              "died", new Value.YesNo(false),
+              "seriously-harmed", new Value.YesNo(true),
+              "abuse", new Value.Choice("suspected"),
+              "place", new Value.Choice("our-area")),
+          Map.of("reason", new Value.Text("Taken to hospital with unexplained injuries.")));
+
+  private static final Command.RecordFacts FACTS =
+      new Command.RecordFacts(
+          Map.of(
+              "looked-after", new Value.YesNo(true),
+              "subject-name", new Value.Text("Child Aspen")));
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

@@ -1,0 +1,169 @@
+package org.candour.deploy.crawl;
+
+import static org.candour.deploy.crawl.Canary.Audience.ASKED;
+import static org.candour.deploy.crawl.Canary.Audience.MEMBERS;
+import static org.candour.deploy.crawl.Canary.Audience.OVERSIGHT;
+import static org.candour.deploy.crawl.Canary.Audience.REVIEWERS;
+import static org.candour.deploy.crawl.Canary.Audience.only;
+import static org.candour.deploy.crawl.Role.ACCESS_APPROVER;
+import static org.candour.deploy.crawl.Role.ACTION_OWNER;
+import static org.candour.deploy.crawl.Role.ARBITER;
+import static org.candour.deploy.crawl.Role.BLIND_READER;
+import static org.candour.deploy.crawl.Role.CONFLICTED;
+import static org.candour.deploy.crawl.Role.DECIDER;
+import static org.candour.deploy.crawl.Role.DRAFTER;
+import static org.candour.deploy.crawl.Role.ENDORSER;
+import static org.candour.deploy.crawl.Role.GRANTED;
+import static org.candour.deploy.crawl.Role.MANAGER;
+import static org.candour.deploy.crawl.Role.NOT_INVOLVED;
+import static org.candour.deploy.crawl.Role.OUTSIDER;
+import static org.candour.deploy.crawl.Role.REFERRER;
+import static org.candour.deploy.crawl.Role.RESPONDENT;
+import static org.candour.deploy.crawl.Role.SCRUTINEER;
+import static org.candour.deploy.crawl.Role.STEP_OWNER;
+import static org.candour.deploy.crawl.Role.UNDECLARED;
+import static org.candour.deploy.crawl.Role.UNIT;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The table of who reads what: each place that stores text or a file, with its audience.
+ *
+ * <p>The first audience must be able to read it. The optional second one may: the policy allows it,
+ * but no page has to show it to them. Every other role must never receive it. The table is written
+ * from the policy in {@code platform-core/docs/visibility.md}, not from what the code does.
+ */
+enum Canary {
+  // The referral
+  SUBJECT_NAME(REVIEWERS.and(ASKED).and(REFERRER), only(STEP_OWNER)),
+  SUBJECT_ADDRESS(REVIEWERS.and(REFERRER), ASKED),
+  OTHER_FACT(REVIEWERS.and(REFERRER)),
+  NARRATIVE(REVIEWERS.and(REFERRER)),
+  REFERRAL_FILE(REVIEWERS.and(REFERRER)),
+  OTHER_REVIEW_NARRATIVE(OVERSIGHT, only(GRANTED)),
+  SET_ASIDE_REASON(OVERSIGHT),
+
+  // Requests and returns
+  REQUEST_TO_RESPONDENT(OVERSIGHT.and(RESPONDENT), REVIEWERS),
+  REQUEST_TO_DRAFTER(OVERSIGHT.and(DRAFTER, MANAGER), REVIEWERS),
+  RETURN(REVIEWERS.and(RESPONDENT)),
+  RETURN_CHRONOLOGY(REVIEWERS.and(RESPONDENT)),
+  RETURN_FILE(REVIEWERS.and(RESPONDENT)),
+  RETURN_CORRECTION(REVIEWERS.and(RESPONDENT)),
+  OTHER_RETURN(REVIEWERS),
+  OTHER_RETURN_FILE(REVIEWERS),
+  DRAFT_RETURN(only(DRAFTER, MANAGER)),
+  DRAFT_RETURN_FILE(only(DRAFTER, MANAGER)),
+  MANAGER_COMMENT(only(DRAFTER, MANAGER)),
+
+  // Deliberations
+  STEP_ANSWER(REVIEWERS),
+  STEP_FILE(REVIEWERS),
+  CASE_FILE(OVERSIGHT, REVIEWERS),
+  OVERRIDE_REASON(OVERSIGHT, REVIEWERS),
+  DECISION_REASONS(REVIEWERS),
+  COMMENT_ON_DECISION_RECORD(OVERSIGHT, REVIEWERS),
+  ENDORSEMENT(REVIEWERS),
+  DISAGREEMENT(REVIEWERS),
+  ESCALATION(REVIEWERS),
+  SETTLEMENT(REVIEWERS),
+  EXTENSION_REASON(OVERSIGHT, REVIEWERS),
+  MEMBER_AGREEMENT(OVERSIGHT, REVIEWERS),
+  BLIND_DECISION(REVIEWERS.without(BLIND_READER)),
+  BLIND_RECOMMENDATION(REVIEWERS.without(BLIND_READER)),
+  BLIND_ACTION(REVIEWERS.without(BLIND_READER)),
+  SCRUTINY_NOTE(OVERSIGHT, REVIEWERS),
+  CHALLENGE_ANSWER(OVERSIGHT, REVIEWERS),
+
+  // Meetings
+  JOINING_LINK(only(UNIT, DECIDER), OVERSIGHT.and(MEMBERS)),
+  MEETING_FILE(OVERSIGHT.and(DECIDER)),
+  CANCELLATION_REASON(only(UNIT), OVERSIGHT.and(MEMBERS)),
+  MINUTES_ON_CASE(OVERSIGHT.and(DECIDER), REVIEWERS),
+  MINUTES_OTHER_BUSINESS(OVERSIGHT.and(DECIDER), MEMBERS),
+  COMMENT_ON_MINUTES(only(UNIT), OVERSIGHT.and(DECIDER)),
+
+  // Recommendations and actions
+  RECOMMENDATION(REVIEWERS),
+  ACTION(REVIEWERS.and(RESPONDENT)),
+  ACTION_CHANGE_REASON(REVIEWERS, only(RESPONDENT)),
+  ACTION_PROGRESS(REVIEWERS.and(RESPONDENT)),
+  ACTION_FEEDBACK(REVIEWERS.and(RESPONDENT)),
+  ACTION_FILE(REVIEWERS.and(RESPONDENT)),
+  OTHER_ACTION(REVIEWERS.and(ACTION_OWNER)),
+
+  // Private notes
+  UNIT_TASK(only(UNIT)),
+  DECIDER_NOTE(only(DECIDER)),
+  DECIDER_PACK_NOTE(only(DECIDER)),
+
+  // Reasons about people, access and retention
+  CONFLICT_REASON(only(UNIT), only(SCRUTINEER, CONFLICTED)),
+  CONFLICT_END_REASON(only(UNIT), only(SCRUTINEER)),
+  GRANTED_REQUEST_REASON(only(UNIT, ACCESS_APPROVER), only(SCRUTINEER, GRANTED)),
+  REFUSED_REQUEST_REASON(only(UNIT, ACCESS_APPROVER), only(SCRUTINEER, OUTSIDER)),
+  ACCESS_REFUSAL_REASON(only(UNIT, ACCESS_APPROVER), only(SCRUTINEER)),
+  ACCESS_END_REASON(only(UNIT), only(SCRUTINEER)),
+  HOLD_REASON(only(UNIT), only(SCRUTINEER)),
+  APPOINTMENT_END_REASON(only(UNIT), only(SCRUTINEER)),
+  ERASURE_REASON(OVERSIGHT),
+  ERASED_ANSWER(only());
+
+  /** A set of roles. */
+  record Audience(Set<Role> roles) {
+    /** Those who read the whole record. */
+    static final Audience OVERSIGHT = only(UNIT, SCRUTINEER);
+
+    /** The same, and those whom the review has reached or who were granted access. */
+    static final Audience REVIEWERS =
+        OVERSIGHT.and(DECIDER, ENDORSER, ARBITER, GRANTED, ACCESS_APPROVER, BLIND_READER);
+
+    /** The agencies that were only asked for information. */
+    static final Audience ASKED = only(RESPONDENT, DRAFTER, MANAGER, NOT_INVOLVED);
+
+    /** The members of the deciding body, whether or not they may open the case. */
+    static final Audience MEMBERS = only(DECIDER, CONFLICTED, UNDECLARED);
+
+    static Audience only(Role... roles) {
+      return new Audience(Set.of(roles));
+    }
+
+    Audience and(Role... more) {
+      return and(only(more));
+    }
+
+    Audience and(Audience more) {
+      return new Audience(
+          Stream.concat(roles.stream(), more.roles.stream()).collect(Collectors.toSet()));
+    }
+
+    Audience without(Role role) {
+      return new Audience(roles.stream().filter(r -> r != role).collect(Collectors.toSet()));
+    }
+  }
+
+  @SuppressWarnings("ImmutableEnumChecker") // never changed after construction
+  private final Audience required;
+
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final Audience permitted;
+
+  Canary(Audience required) {
+    this(required, only());
+  }
+
+  Canary(Audience required, Audience optional) {
+    this.required = required;
+    this.permitted = required.and(optional);
+  }
+
+  boolean isRequiredFor(Role role) {
+    return required.roles().contains(role);
+  }
+
+  boolean isPermittedFor(Role role) {
+    return permitted.roles().contains(role);
+  }
+}

@@ -1,0 +1,280 @@
+package org.candour.deploy.crawl;
+
+import static org.candour.deploy.crawl.Role.UNIT;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * One case that is filled with canary words, with a user for each role and a client for them.
+ *
+ * <p>Request bodies are JSON with single quotes. In them {@code $NARRATIVE} stands for the text of
+ * that {@link Canary}, and {@code @DECIDER} for the id of the user in that {@link Role}. Every
+ * response, also to a write, is searched for canary words.
+ */
+final class CanaryCase {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern CANARY = Pattern.compile("\\$([A-Z_]+)");
+  private static final Pattern ROLE = Pattern.compile("@([A-Z_]+)");
+  private static final int PRECONDITION_REQUIRED = 428;
+
+  private final DemoUsers users;
+  private final String partnership;
+  private final Disclosures disclosures = new Disclosures();
+  private final CrawlFindings sender = new CrawlFindings();
+  private final Map<Role, String> people = new EnumMap<>(Role.class);
+  private final Map<String, List<String>> ids = new HashMap<>();
+  private final Set<String> taken = new HashSet<>();
+  private Optional<String> sandboxOf = Optional.empty();
+  private String playing = "";
+
+  CanaryCase(DemoUsers users, String partnership) {
+    this.users = users;
+    this.partnership = partnership;
+    remember("partnership", partnership);
+  }
+
+  /** In a sandbox, the founder of the real partnership plays every role in turn. */
+  void isSandboxOf(String realPartnership) {
+    sandboxOf = Optional.of(realPartnership);
+  }
+
+  Disclosures disclosures() {
+    return disclosures;
+  }
+
+  Set<Role> roles() {
+    return people.keySet();
+  }
+
+  int requests() {
+    return sender.requests();
+  }
+
+  /** Gives a role to a user who already has the appointment for it. */
+  void cast(Role role, String person) {
+    people.put(role, person);
+    taken.add(person);
+    if (role != Role.OPERATOR && sandboxOf.isEmpty()) {
+      name(person, role.name());
+    }
+  }
+
+  /** Gives a role to a user from outside the partnership, who is appointed for an agency. */
+  void castFor(Role role, String agency) {
+    castAs(role, "'kind': 'agency', 'agency': '" + agency + "'");
+  }
+
+  void castAs(Role role, String appointment) {
+    cast(role, users.strangerTo(partnership, taken));
+    appoint(people.get(role), appointment);
+  }
+
+  /** Adds a person who takes part in the story and never signs in. */
+  JsonNode addExtra(String person, String appointment) {
+    name(person, person);
+    return appoint(person, appointment);
+  }
+
+  private void name(String person, String label) {
+    String name = label.toLowerCase(Locale.ROOT).replace('_', '-');
+    post(
+        UNIT,
+        api() + "/people/entries",
+        "{'do': 'name-person', 'person': '%s', 'name': 'Test %s', 'address': '%s@example.org'}",
+        person,
+        name,
+        person);
+  }
+
+  private JsonNode appoint(String person, String appointment) {
+    return post(
+        UNIT,
+        api() + "/people/entries",
+        "{'do': 'appoint', 'person': '%s', %s, 'from': '%s'}",
+        person,
+        appointment,
+        day(0));
+  }
+
+  static LocalDate day(int fromToday) {
+    return LocalDate.now(TenantTestData.LONDON).plusDays(fromToday);
+  }
+
+  /** Adds a value for a URL parameter, under the name that {@link CanaryRoutes} uses. */
+  void remember(String name, String value) {
+    ids.computeIfAbsent(name, any -> new ArrayList<>()).add(value);
+  }
+
+  List<String> ids(String name) {
+    return ids.getOrDefault(name, List.of());
+  }
+
+  String id(String name) {
+    return ids(name).get(0);
+  }
+
+  String api() {
+    return "/api/partnerships/" + partnership;
+  }
+
+  String caseUrl() {
+    return api() + "/cases/" + id("reference");
+  }
+
+  String meetingUrl() {
+    return api() + "/bodies/" + id("body") + "/meetings/" + id("meeting");
+  }
+
+  /** The canary's word, followed by the search word of each role that must not read it. */
+  String text(Canary canary) {
+    // names are also found by similar spelling, so the search words would find each other there
+    String searchWords =
+        canary == Canary.SUBJECT_NAME
+            ? ""
+            : roles().stream()
+                .filter(role -> !disclosures.isPermitted(canary, role))
+                .map(role -> " " + disclosures.forbiddenWord(role))
+                .collect(Collectors.joining());
+    return disclosures.word(canary) + searchWords;
+  }
+
+  /** Answers every question of a step's form, with the canary in each text. */
+  String answers(String step, String option, Canary canary) {
+    JsonNode offer =
+        get(UNIT, caseUrl()).at("/reviews/0/next").findParents("asks").stream()
+            .filter(candidate -> candidate.path("step").asText().equals(step))
+            .filter(candidate -> !candidate.path("asks").isEmpty())
+            .findFirst()
+            .orElseThrow(() -> new IllegalStateException(step + " offers no questions"));
+    ObjectNode answers = JSON.createObjectNode();
+    for (JsonNode question : offer.path("asks")) {
+      JsonNode onlyFor = question.path("onlyFor");
+      if (onlyFor.isEmpty() || onlyFor.toString().contains('"' + option + '"')) {
+        String id = question.path("id").asText();
+        switch (question.path("kind").asText()) {
+          case "text", "narrative" -> answers.put(id, text(canary));
+          case "yes-no" -> answers.put(id, true);
+          case "choice" -> answers.put(id, question.at("/options/0/id").asText());
+          case "group" -> { // a chronology, for a client that names no API date
+            Canary ofRows = canary == Canary.RETURN ? Canary.RETURN_CHRONOLOGY : canary;
+            answers
+                .putArray(id)
+                .addObject()
+                .put("day", day(-9).toString())
+                .put("event", text(ofRows));
+          }
+          default -> throw new IllegalStateException("Cannot answer " + question);
+        }
+      }
+    }
+    return answers.toString();
+  }
+
+  /** The newest journal entry that holds the canary, as the business unit reads it. */
+  JsonNode entryWith(Canary canary) {
+    JsonNode found = null;
+    for (JsonNode entry : get(UNIT, caseUrl() + "/journal").path("entries")) {
+      found = disclosures.canariesIn(entry.toString()).contains(canary) ? entry : found;
+    }
+    return Optional.ofNullable(found)
+        .orElseThrow(() -> new IllegalStateException("No entry holds " + canary));
+  }
+
+  JsonNode onCase(Role role, String body, Object... values) {
+    return post(role, caseUrl() + "/entries", body, values);
+  }
+
+  JsonNode onAccess(Role role, String body, Object... values) {
+    return post(role, caseUrl() + "/access/entries", body, values);
+  }
+
+  JsonNode onMeeting(Role role, String body, Object... values) {
+    return post(role, meetingUrl() + "/entries", body, values);
+  }
+
+  JsonNode onMinutes(Role role, String body, Object... values) {
+    return post(role, meetingUrl() + "/minutes/entries", body, values);
+  }
+
+  /** Uploads a PDF with one canary word in its name and another in its text. */
+  JsonNode attach(Role role, String url, String query, Canary canary) {
+    String path = url + "/files?" + query + "&name=" + CrawlEndpoint.encoded(text(canary) + ".pdf");
+    String pdf = OnePagePdf.saying(disclosures.wordInFile(canary));
+    return json(
+        role, new CrawlRequest("upload", "POST", path, "application/octet-stream", pdf, Map.of()));
+  }
+
+  JsonNode get(Role role, String url) {
+    return json(role, new CrawlRequest("GET " + url, "GET", url, "", "", Map.of()));
+  }
+
+  JsonNode post(Role role, String url, String template, Object... values) {
+    String body = String.format(Locale.ROOT, template.replace('\'', '"'), singleToDouble(values));
+    body = CANARY.matcher(body).replaceAll(name -> text(Canary.valueOf(name.group(1))));
+    body = ROLE.matcher(body).replaceAll(name -> people.get(Role.valueOf(name.group(1))));
+    String what = "response to POST " + url;
+    CrawlRequest request = new CrawlRequest(what, "POST", url, "application/json", body, Map.of());
+    CrawlResponse response = send(role, request);
+    if (response.status() != PRECONDITION_REQUIRED) {
+      return parse(request, response);
+    }
+    String resource = url.replaceFirst("(/access|/minutes)?/entries$", "");
+    Map<String, String> current = Map.of("If-Match", get(role, resource).path("tag").toString());
+    return json(role, new CrawlRequest(what, "POST", url, "application/json", body, current));
+  }
+
+  private static Object[] singleToDouble(Object... values) {
+    return List.of(values).stream().map(value -> value.toString().replace('\'', '"')).toArray();
+  }
+
+  JsonNode json(Role role, CrawlRequest request) {
+    return parse(request, send(role, request));
+  }
+
+  private static JsonNode parse(CrawlRequest request, CrawlResponse response) {
+    if (!response.isSuccessful()) {
+      throw new IllegalStateException(request + "\n" + response);
+    }
+    try {
+      return JSON.readTree(response.body());
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException(request + "\n" + response, e);
+    }
+  }
+
+  /** Sends a request in a role, and notes the canaries in the response. */
+  CrawlResponse send(Role role, CrawlRequest request) {
+    CrawlResponse response = sender.send(user(role), request, Set.of());
+    disclosures.record(role, request, response);
+    return response;
+  }
+
+  CrawlUser user(Role role) {
+    String person = people.get(role);
+    if (sandboxOf.isEmpty()) {
+      return users.signedIn(person);
+    }
+    CrawlUser founder = users.signedIn(CanaryScenarios.FOUNDER_ID);
+    if (!playing.equals(person)) {
+      String part = "/api/partnerships/" + sandboxOf.get() + "/sandbox/part";
+      TenantTestData.post(founder, part, "{'plays': '" + person + "'}");
+      playing = person;
+    }
+    return founder;
+  }
+}

@@ -1,0 +1,171 @@
+package org.candour.deploy.crawl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.command.Command;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Fails when a journal event or a command can hold text and {@link ConfidentialityIT} has no canary
+ * for it. To fix that, add a row to {@link Canary}, store it in a scenario and list it here.
+ */
+class CanaryCoverageTest {
+  /** Strings with these names are ids. A string with any other name counts as text. */
+  private static final Set<String> IDS =
+      Set.of(
+          "action",
+          "actions",
+          "agencies",
+          "agency",
+          "answer",
+          "appointment",
+          "body",
+          "callback",
+          "caseId",
+          "cases",
+          "change",
+          "concept",
+          "contacts",
+          "declarations",
+          "draft",
+          "drafts",
+          "drawn",
+          "duty",
+          "field",
+          "hash",
+          "instead",
+          "item",
+          "kinds",
+          "mail",
+          "meeting",
+          "option",
+          "outcome",
+          "part",
+          "populationHash",
+          "recommendation",
+          "reference",
+          "restore",
+          "review",
+          "reviews",
+          "rule",
+          "seat",
+          "seen",
+          "step",
+          "template",
+          "to",
+          "type");
+
+  /** For each canary, the commands that store it and the events that hold it. */
+  private static final Map<Canary, String> COVERED =
+      Map.ofEntries(
+          Map.entry(Canary.SUBJECT_NAME, "FactsRecorded"),
+          Map.entry(Canary.NARRATIVE, "Refer ReviewOpened"),
+          Map.entry(Canary.OTHER_REVIEW_NARRATIVE, "OpenReview"),
+          Map.entry(Canary.SET_ASIDE_REASON, "SetAside CaseSetAside"),
+          Map.entry(Canary.REQUEST_TO_RESPONDENT, "AskAgencies AgenciesAsked"),
+          Map.entry(Canary.RETURN, "SendReturn StepDone"),
+          Map.entry(Canary.RETURN_FILE, "AttachFile FileAttached"),
+          Map.entry(Canary.RETURN_CORRECTION, "Correct Corrected"),
+          Map.entry(Canary.DRAFT_RETURN, "SaveReturn"),
+          Map.entry(Canary.MANAGER_COMMENT, "HandBackReturn"),
+          Map.entry(Canary.STEP_ANSWER, "DoStep"),
+          Map.entry(Canary.OVERRIDE_REASON, "SittingPlanned"),
+          Map.entry(Canary.DECISION_REASONS, "DecideItem DecisionMade"),
+          Map.entry(Canary.COMMENT_ON_DECISION_RECORD, "AnswerRecord RecordAnswered"),
+          Map.entry(Canary.ENDORSEMENT, "Endorse EndorsementGiven"),
+          Map.entry(Canary.DISAGREEMENT, "DisagreeOnItem RaiseDisagreement DisagreementRaised"),
+          Map.entry(Canary.ESCALATION, "EscalateDisagreement DisagreementEscalated"),
+          Map.entry(Canary.SETTLEMENT, "SettleDisagreement DisagreementSettled"),
+          Map.entry(Canary.EXTENSION_REASON, "Extend Extended"),
+          Map.entry(Canary.MEMBER_AGREEMENT, "Agree Agreed"),
+          Map.entry(Canary.BLIND_DECISION, "Decide"),
+          Map.entry(Canary.SCRUTINY_NOTE, "NoteScrutiny ScrutinyNoted"),
+          Map.entry(Canary.CHALLENGE_ANSWER, "AnswerChallenge ChallengeAnswered"),
+          Map.entry(Canary.JOINING_LINK, "LinkMeeting MeetingLinked"),
+          Map.entry(Canary.MEETING_FILE, "MeetingFileAttached"),
+          Map.entry(Canary.CANCELLATION_REASON, "CallOffMeeting MeetingCalledOff"),
+          Map.entry(Canary.MINUTES_ON_CASE, "WriteMinutes MinutesSent"),
+          Map.entry(Canary.COMMENT_ON_MINUTES, "AnswerMinutes MinutesAnswered"),
+          Map.entry(Canary.RECOMMENDATION, "Recommended"),
+          Map.entry(Canary.ACTION, "AgreeActions ActionAgreed"),
+          Map.entry(Canary.ACTION_CHANGE_REASON, "ChangeAction ActionChanged"),
+          Map.entry(Canary.ACTION_PROGRESS, "ReportAction ActionReported"),
+          Map.entry(Canary.ACTION_FEEDBACK, "AnswerAction ActionAnswered"),
+          Map.entry(Canary.CONFLICT_REASON, "DeclareConflict ConflictDeclared"),
+          Map.entry(Canary.CONFLICT_END_REASON, "EndConflict ConflictEnded"),
+          Map.entry(Canary.GRANTED_REQUEST_REASON, "AskAccess AccessAsked"),
+          Map.entry(
+              Canary.ACCESS_REFUSAL_REASON,
+              "RefuseAccess AccessRefused AgreeOnAccess AnswerAgreed"),
+          Map.entry(Canary.ACCESS_END_REASON, "EndAccess AccessEnded"),
+          Map.entry(Canary.HOLD_REASON, "PlaceHold HoldPlaced LiftHold HoldLifted"),
+          Map.entry(Canary.APPOINTMENT_END_REASON, "EndAppointment AppointmentEnded"),
+          Map.entry(Canary.ERASURE_REASON, "Erase EraseItems ValuesErased"));
+
+  /** By reason, the kinds that need no canary. */
+  private static final Map<String, String> EXEMPT =
+      Map.of(
+          "The staff directory, which is about no case and is shared within the partnership",
+          "NamePerson PersonNamed InvitePerson SayHowToReach HowToReach Appoint Appointed"
+              + " WithdrawAppointment AccountConfirmationRequested",
+          "The policy and its approval, which hold no personal data",
+          "BeginDraft ReviseDraft SendDraft ProposeText ApproveVersion ReturnVersion"
+              + " WithdrawVersion PolicySent PolicyApproved PolicyReturned PolicyWithdrawn"
+              + " ReadingConfirmed",
+          "The office calendar and recurring duties, which belong to no case",
+          "CloseDays OpenDays AnswerDays DaysClosed DaysOpened DaysAnswered DoDuty DutyDone",
+          "A webhook's URL or a sample's random seed",
+          "TellProgram ProgramTold DrawSample SampleDrawn",
+          "Writes the same FactsRecorded event as a referral, which has a canary",
+          "RecordFacts",
+          "Its only text is copied from AnswerAgreed, which has a canary",
+          "AccessGiven");
+
+  @Test
+  void every_kind_that_can_hold_text_has_a_canary_or_a_reason() {
+    List<String> holdingText =
+        Stream.of(JournalEvent.class, Command.class)
+            .flatMap(CanaryCoverageTest::kindsOf)
+            .distinct()
+            .filter(CanaryCoverageTest::holdsText)
+            .map(Class::getSimpleName)
+            .toList();
+    Stream<String> accountedFor =
+        Stream.concat(COVERED.values().stream(), EXEMPT.values().stream())
+            .flatMap(names -> Arrays.stream(names.split(" ")));
+
+    assertThat(accountedFor).containsExactlyInAnyOrderElementsOf(holdingText);
+  }
+
+  private static Stream<Class<?>> kindsOf(Class<?> type) {
+    return type.isSealed()
+        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(CanaryCoverageTest::kindsOf)
+        : Stream.of(type);
+  }
+
+  private static boolean holdsText(Class<?> kind) {
+    return Arrays.stream(kind.getRecordComponents())
+        .anyMatch(component -> isText(component, component.getGenericType(), kind));
+  }
+
+  private static boolean isText(RecordComponent component, Type type, Class<?> kind) {
+    if (type instanceof ParameterizedType container) {
+      return Arrays.stream(container.getActualTypeArguments())
+          .anyMatch(element -> isText(component, element, kind));
+    }
+    if (type instanceof Class<?> part && part.isRecord() && kind.equals(part.getEnclosingClass())) {
+      return holdsText(part);
+    }
+    return type == Value.class || (type == String.class && !IDS.contains(component.getName()));
+  }
+}

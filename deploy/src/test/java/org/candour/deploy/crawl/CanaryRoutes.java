@@ -1,0 +1,174 @@
+package org.candour.deploy.crawl;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Turns a GET route into the URLs that name one case, its meeting and their contents. */
+final class CanaryRoutes {
+  /** Routes about the policy or the service. They take no case, so one scenario reads them. */
+  private static final Pattern CASE_INDEPENDENT =
+      Pattern.compile(
+          "(?!.*\\{partnership}).*|.*\\{partnership}/(policy|drafts|frameworks|templates|proposals"
+              + "|sandbox|calendar|closure-days|callbacks|refer|referral-forms|duties)\\b.*");
+
+  /** The routes that together return everything that is stored, in each of its forms. */
+  private static final Set<String> MAIN_CHANNELS =
+      Set.of(
+          "GET /p/{partnership}/cases/{reference}",
+          "GET /p/{partnership}/cases/{reference}/history",
+          "getCase",
+          "getJournal",
+          "exportCase",
+          "getAccess",
+          "getRetentionOfCase",
+          "getPaper",
+          "getReturn",
+          "listFilesOfCase",
+          "getFileOfCase",
+          "getPackOfReview",
+          "listOwnNotes",
+          "listActions",
+          "getAction",
+          "getMeeting",
+          "listFilesOfMeeting",
+          "getFileOfMeeting",
+          "getMinutes",
+          "listStoredDataOfCase",
+          "getPeopleJournal");
+
+  /** The query that makes a route show the most, by the end of its path. */
+  private static final Map<String, String> QUERIES =
+      Map.ofEntries(
+          Map.entry("{reference}/parts", "only=facts,steps,next,obligations,meetings,papers,names"),
+          Map.entry("{partnership}/actions", "which=all"),
+          Map.entry("/actions/board", "which=all"),
+          Map.entry("/actions/file", "which=all"),
+          Map.entry("/spreadsheets/actions", "which=all"),
+          Map.entry("/letters/agency", "agency={respondent}"),
+          Map.entry("/letters/{letter}", "agency={respondent}"),
+          Map.entry("/{place}/correct", "field={field}"),
+          Map.entry("/retention/people", "person={person}"),
+          Map.entry("/people/retention", "who={person}"),
+          Map.entry("/people/person", "who={person}"),
+          Map.entry("/people/appoint", "who={person}"),
+          Map.entry("/people/reach", "who={person}"),
+          Map.entry("/comparison", "with=1"));
+
+  private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
+
+  private final CanaryCase subject;
+
+  CanaryRoutes(CanaryCase subject) {
+    this.subject = subject;
+  }
+
+  static boolean isMainChannel(CrawlEndpoint route) {
+    return MAIN_CHANNELS.contains(route.what());
+  }
+
+  static boolean isCaseIndependent(CrawlEndpoint route) {
+    return CASE_INDEPENDENT.matcher(route.template()).matches();
+  }
+
+  /** Every combination of the values of its parameters; none if the case lacks one of them. */
+  List<String> urls(CrawlEndpoint route) {
+    String path = route.template();
+    String template =
+        QUERIES.entrySet().stream()
+            .filter(query -> path.endsWith(query.getKey()))
+            .map(query -> path + "?" + query.getValue())
+            .findFirst()
+            .orElse(path);
+    List<String> urls = List.of(template);
+    for (String name : PARAMETER.matcher(template).results().map(p -> p.group(1)).toList()) {
+      List<String> filled = new ArrayList<>();
+      for (String value : values(path, name)) {
+        urls.forEach(
+            url -> filled.add(url.replace("{" + name + "}", CrawlEndpoint.encoded(value))));
+      }
+      urls = filled;
+    }
+    return urls;
+  }
+
+  private List<String> values(String path, String name) {
+    return switch (name) {
+      case "partnership",
+          "reference",
+          "review",
+          "paper",
+          "body",
+          "item",
+          "agency",
+          "type",
+          "field",
+          "person",
+          "appointment",
+          "draft" ->
+          subject.ids(name);
+      case "respondent" -> subject.ids("agency of " + Role.RESPONDENT);
+      case "meeting" ->
+          path.matches(".*\\{meeting}(/minutes)?") ? bothMeetings() : subject.ids(name);
+      case "step" -> subject.ids(kindOfStep(path));
+      case "file" -> subject.ids(path.contains("{meeting}") ? "meeting file" : "case file");
+      case "action" -> subject.ids("action").stream().map(number -> "action-" + number).toList();
+      case "number" -> path.contains("/actions/") ? subject.ids("action") : List.of("1");
+      case "place" -> places(path);
+      case "letter" -> List.of("national", "agency", "referrer");
+      case "part" -> subject.ids("item");
+      case "act" -> List.of(path.contains("/duties/") ? "do" : "decide");
+      case "version" -> List.of("1");
+      case "template" -> List.of("children");
+      case "chapter" -> List.of("bodies");
+      case "spot" -> List.of("changes");
+      case "duty" -> List.of("yearly-report");
+      case "problem" -> List.of("refused");
+      case "opened" -> subject.ids("partnership");
+      case "secret" -> List.of("used-already");
+      default -> throw unknown(path, name);
+    };
+  }
+
+  private static String kindOfStep(String path) {
+    if (path.contains("/duties/")) {
+      return "case duty";
+    }
+    return path.contains("/return") ? "return step" : "step";
+  }
+
+  private List<String> bothMeetings() {
+    List<String> meetings = new ArrayList<>(subject.ids("meeting"));
+    meetings.addAll(subject.ids("cancelled meeting"));
+    return meetings;
+  }
+
+  /** A place is a position in one of several journals, or in a chronology. */
+  private List<String> places(String path) {
+    if (path.matches(".*\\{place}/(proof|meeting)")) {
+      return subject.ids("decision entry");
+    } else if (path.contains("/history/{place}/chronology")) {
+      return subject.ids("return entry");
+    } else if (path.contains("/history/{place}")) {
+      return subject.ids("entry");
+    } else if (path.contains("/samples/")) {
+      return subject.ids("sample");
+    } else if (path.contains("/arrivals/")) {
+      return subject.ids("arrival");
+    } else if (path.contains("/files/erase/")) {
+      return subject.ids("meeting file entry");
+    } else if (path.contains("/people/")) {
+      return subject.ids("people entry");
+    } else if (path.matches(".*/(chronology|duties|calendar|closure-days)/.*")) {
+      return List.of("1");
+    }
+    throw unknown(path, "place");
+  }
+
+  private static IllegalStateException unknown(String path, String name) {
+    return new IllegalStateException(
+        "The canary test does not know {" + name + "} in " + path + ". Add it to CanaryRoutes.");
+  }
+}

@@ -1,0 +1,466 @@
+package org.candour.deploy.crawl;
+
+import static org.candour.deploy.crawl.CanaryCase.day;
+import static org.candour.deploy.crawl.Role.ACCESS_APPROVER;
+import static org.candour.deploy.crawl.Role.ACTION_OWNER;
+import static org.candour.deploy.crawl.Role.ARBITER;
+import static org.candour.deploy.crawl.Role.BLIND_READER;
+import static org.candour.deploy.crawl.Role.CONFLICTED;
+import static org.candour.deploy.crawl.Role.DECIDER;
+import static org.candour.deploy.crawl.Role.DRAFTER;
+import static org.candour.deploy.crawl.Role.ENDORSER;
+import static org.candour.deploy.crawl.Role.GRANTED;
+import static org.candour.deploy.crawl.Role.MANAGER;
+import static org.candour.deploy.crawl.Role.NOT_INVOLVED;
+import static org.candour.deploy.crawl.Role.OPERATOR;
+import static org.candour.deploy.crawl.Role.OUTSIDER;
+import static org.candour.deploy.crawl.Role.REFERRER;
+import static org.candour.deploy.crawl.Role.RESPONDENT;
+import static org.candour.deploy.crawl.Role.SCRUTINEER;
+import static org.candour.deploy.crawl.Role.STEP_OWNER;
+import static org.candour.deploy.crawl.Role.UNDECLARED;
+import static org.candour.deploy.crawl.Role.UNIT;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Takes one case through each partnership's own process. The core roles appear in all of them; a
+ * role that depends on a framework's rules appears where that framework has the rule.
+ */
+final class CanaryScenarios {
+  static final String OPERATOR_ID = "robin-ellis";
+  static final String FOUNDER_ID = "jo-hartley";
+
+  private static final String NO_SECRET = "There is no other day.";
+
+  private static final String KENT_REFERRAL =
+      "{'type': 'rapid-review', 'agency': 'county-council', 'facts': {'child-name':"
+          + " '$SUBJECT_NAME', 'panel-notified': true, 'abuse': 'known', 'died': true, 'place':"
+          + " 'our-area'}, 'answers': {'national-reference': '$NARRATIVE', 'initial-assessment':"
+          + " '$NARRATIVE'}}";
+
+  private static final String TEMPLATE_REFERRAL =
+      "{'type': 'rapid-review', 'agency': '%s', 'facts': {'person-name': '$SUBJECT_NAME',"
+          + " 'abuse': 'known', 'died': true, 'place': 'our-area'}}";
+
+  private final DemoUsers users;
+
+  CanaryScenarios(DemoUsers users) {
+    this.users = users;
+  }
+
+  /** With a chronology, a scrutineer who endorses, and a panel member with a conflict. */
+  CanaryCase mkTogether() {
+    CanaryCase mk = new CanaryCase(users, "mk-together");
+    mk.cast(UNIT, "grace-adeyemi");
+    mk.cast(SCRUTINEER, "imran-qureshi");
+    mk.cast(DECIDER, "owen-pritchard");
+    mk.cast(CONFLICTED, "susan-bright");
+    mk.cast(STEP_OWNER, "ruth-kessler");
+    // both sit on the Review Group, which this review never reaches
+    mk.cast(REFERRER, "priya-nair");
+    mk.cast(RESPONDENT, "colin-west");
+    mk.castFor(DRAFTER, "probation");
+    mk.castFor(NOT_INVOLVED, "education");
+    mk.castFor(ACTION_OWNER, "bucks-fire");
+    castRequesters(mk, "voluntary-sector");
+    CanarySteps steps = new CanarySteps(mk);
+    steps.refer(
+        REFERRER,
+        "{'type': 'child-rapid-review', 'agency': 'mkuh', 'facts': {'subject': 'child',"
+            + " 'subject-name': '$SUBJECT_NAME', 'abuse': 'known', 'seriously-harmed': true, 'place':"
+            + " 'our-area'}, 'answers': {'reason': '$NARRATIVE'}}");
+    steps.attach(REFERRER, "referral", Canary.REFERRAL_FILE);
+    steps.complete("threshold-agreement", "'answer': 'strategy-meeting'");
+    mk.remember("case duty", "serious-incident-notification");
+    steps.complete("referral-form");
+    steps.complete("begin");
+    steps.attach(UNIT, "strategy-minutes", Canary.STEP_FILE);
+    steps.complete("strategy-minutes", "'answers': {'decided': '$STEP_ANSWER'}");
+    steps.ask("agency-information", "cnwl", RESPONDENT);
+    steps.ask("agency-information", "probation", DRAFTER);
+    steps.ask("agency-information", "education", NOT_INVOLVED);
+    steps.collectReturns("return", "what-is-known", "tvp");
+    steps.onReturn(
+        DRAFTER,
+        "{'do': 'save-return', 'answers': {'chronology': [{'day': '%s', 'event': '$DRAFT_RETURN'}]}}",
+        day(-9));
+    steps.manageAccess();
+    Map<String, String> panel =
+        Map.of("@DECIDER", "health", "helen-marsh", "council-children", "tom-ferris", "police");
+    steps.callMeeting("lcrp", "recommendation", NO_SECRET);
+    steps.buildPack(mk.meetingUrl() + "/packs");
+    steps.attend(panel);
+    steps.decide("nfa", panel, NO_SECRET);
+    mk.onCase(
+        DECIDER,
+        "{'do': 'answer-record', 'place': %s, 'answer': 'voted-otherwise', 'text':"
+            + " '$COMMENT_ON_DECISION_RECORD'}",
+        mk.id("decision entry"));
+    steps.confirmMinutes();
+    steps.scrutinise();
+    steps.agreeActions("bucks-fire");
+    steps.finish();
+    return mk;
+  }
+
+  /** With an endorsing chair, and a {@code seen by} on the referral and the returns. */
+  CanaryCase dudley() {
+    CanaryCase dudley = new CanaryCase(users, "dudley");
+    dudley
+        .disclosures()
+        .restrict(
+            Set.of(ENDORSER, GRANTED),
+            Canary.NARRATIVE,
+            Canary.REFERRAL_FILE,
+            Canary.RETURN,
+            Canary.RETURN_FILE,
+            Canary.RETURN_CORRECTION,
+            Canary.OTHER_RETURN,
+            Canary.OTHER_RETURN_FILE);
+    dudley.cast(UNIT, "angela-dunn");
+    dudley.cast(DECIDER, "farah-aziz");
+    dudley.cast(ENDORSER, "robert-okafor");
+    dudley.castFor(REFERRER, "hospitals");
+    dudley.castFor(RESPONDENT, "housing");
+    dudley.castFor(DRAFTER, "probation");
+    castRequesters(dudley, "community-health");
+    CanarySteps steps = new CanarySteps(dudley);
+    steps.refer(
+        REFERRER,
+        "{'type': 'child-rapid-review', 'agency': 'hospitals', 'facts': {'child-name':"
+            + " '$SUBJECT_NAME', 'abuse': 'known', 'died': true}, 'answers': {'why-refer':"
+            + " '$NARRATIVE', 'safeguarding-lead': '$NARRATIVE', 'lead-agrees': true}}");
+    steps.attach(REFERRER, "referral", Canary.REFERRAL_FILE);
+    steps.complete("scoping-sent", "'answers': {'records-clause': true, 'letter-outline': true}");
+    steps.ask("scoping-returned", "housing", RESPONDENT);
+    steps.ask("scoping-returned", "probation", DRAFTER);
+    steps.collectReturns("return", "involvement", "west-midlands-police");
+    steps.manageAccess();
+    // the meeting is earlier than the framework allows without a reason
+    steps.callMeeting("rapid-review-meeting", "rapid-review", "$OVERRIDE_REASON");
+    steps.attend(
+        Map.of("@DECIDER", "health", "marie-lennox", "local-authority", "jo-stanton", "police"));
+    steps.decide("alternative", Map.of(), "$OVERRIDE_REASON");
+    dudley.onCase(
+        ENDORSER,
+        "{'do': 'endorse', 'review': 'review-1', 'step': 'independent-chair', 'outcome':"
+            + " 'endorses', 'answers': {'comment': '$ENDORSEMENT'}}");
+    steps.confirmMinutes();
+    steps.agreeActions("mental-health");
+    steps.finish();
+    return dudley;
+  }
+
+  /** With a long referral form that has a {@code seen by}, and personal facts besides the name. */
+  CanaryCase stockport() {
+    CanaryCase stockport = new CanaryCase(users, "stockport");
+    stockport.disclosures().restrict(Set.of(GRANTED), Canary.NARRATIVE, Canary.REFERRAL_FILE);
+    stockport.cast(UNIT, "fiona-grant");
+    stockport.cast(DECIDER, "paul-ashdown");
+    stockport.cast(ENDORSER, "judith-mayer");
+    stockport.castFor(REFERRER, "youth-offending");
+    stockport.castFor(RESPONDENT, "housing");
+    stockport.castFor(DRAFTER, "probation");
+    castRequesters(stockport, "voluntary-sector");
+    CanarySteps steps = new CanarySteps(stockport);
+    steps.refer(
+        REFERRER,
+        "{'type': 'case-referral', 'agency': 'youth-offending', 'facts': {'scr-likely': true,"
+            + " 'address': '$SUBJECT_ADDRESS', 'current-location': '$OTHER_FACT'}, 'answers':"
+            + " {'child-name': '$SUBJECT_NAME', 'reason': '$NARRATIVE', 'safeguarding-lead':"
+            + " '$NARRATIVE', 'lead-view': '$NARRATIVE', 'significant-learning': '$NARRATIVE',"
+            + " 'summary': '$NARRATIVE', 'ofsted-told': true, 'incident-kind': 'death',"
+            + " 'ethnic-group': %1$s, 'immigration-status': %1$s, 'family': [{'name': '$NARRATIVE',"
+            + " 'born': %1$s, 'relationship': 'Mother', 'address': '$NARRATIVE'}]}}",
+        "{'notKnown': true}");
+    steps.attach(REFERRER, "referral", Canary.REFERRAL_FILE);
+    steps.complete("circulated");
+    steps.complete("agency-reports-asked");
+    steps.ask("agency-reports", "housing", RESPONDENT);
+    steps.ask("agency-reports", "probation", DRAFTER);
+    steps.collectReturns("report", "what-is-known", "police-service");
+    steps.manageAccess();
+    steps.callMeeting("learning-and-improvement-panel", "panel-decision", NO_SECRET);
+    steps.attend(Map.of("@DECIDER", "social-care", "alan-dixon", "police"));
+    steps.decide("other-form", Map.of(), NO_SECRET);
+    steps.confirmMinutes();
+    steps.agreeActions("health-services");
+    steps.finish();
+    return stockport;
+  }
+
+  /** With declarations that come first, and a disagreement that is escalated and settled. */
+  CanaryCase kent() {
+    CanaryCase kent = new CanaryCase(users, "kent");
+    kent.cast(UNIT, "diane-whitlock");
+    kent.cast(SCRUTINEER, "imran-qureshi");
+    kent.cast(DECIDER, "amara-cole");
+    kent.cast(UNDECLARED, "gareth-pugh");
+    kent.cast(ARBITER, "steven-barnes");
+    kent.castFor(REFERRER, "county-council");
+    kent.castFor(RESPONDENT, "hospitals");
+    kent.castFor(DRAFTER, "probation");
+    kent.castFor(NOT_INVOLVED, "education");
+    castRequesters(kent, "district-councils");
+    CanarySteps steps = new CanarySteps(kent);
+    steps.refer(REFERRER, KENT_REFERRAL);
+    steps.complete("national-notification");
+    steps.complete("summaries-requested");
+    steps.ask("agency-summaries", "hospitals", RESPONDENT);
+    steps.ask("agency-summaries", "probation", DRAFTER);
+    steps.ask("agency-summaries", "education", NOT_INVOLVED);
+    declare(kent, REFERRER, RESPONDENT, DRAFTER, NOT_INVOLVED);
+    steps.attach(REFERRER, "referral", Canary.REFERRAL_FILE);
+    steps.collectReturns("summary", "involvement", "kent-police");
+    steps.manageAccess();
+    steps.complete("collated", "'answers': {'information-refused': false}");
+    steps.complete("papers-sent");
+    steps.callMeeting("rapid-review-group", "decision", NO_SECRET);
+    declare(kent, GRANTED, DECIDER);
+    steps.attend(Map.of("@DECIDER", "local-authority", "hannah-frost", "police"));
+    kent.onMeeting(
+        UNIT,
+        "{'do': 'disagree-on-item', 'item': '%s', 'reason': '$DISAGREEMENT', 'votes': [%s, %s]}",
+        kent.id("item"),
+        CanarySteps.vote("@DECIDER", "local-authority", "aye"),
+        CanarySteps.vote("hannah-frost", "police", "no"));
+    declare(kent, ARBITER);
+    kent.onCase(
+        ARBITER,
+        "{'do': 'settle-disagreement', 'review': 'review-1', 'step': 'decision', 'option': 'none',"
+            + " 'answers': %s}",
+        kent.answers("decision", "none", Canary.SETTLEMENT));
+    steps.confirmMinutes();
+    steps.agreeActions("youth-justice");
+    steps.finish();
+    return kent;
+  }
+
+  /**
+   * A case that never reaches the deciding body and is set aside. The respondent has a seat on that
+   * body, and must see no more than any agency that was asked.
+   */
+  CanaryCase kentBeforeThePanel() {
+    CanaryCase kent = new CanaryCase(users, "kent");
+    kent.cast(UNIT, "diane-whitlock");
+    kent.cast(RESPONDENT, "rachel-tan");
+    kent.cast(DRAFTER, "hannah-frost");
+    CanarySteps steps = new CanarySteps(kent);
+    steps.refer(UNIT, KENT_REFERRAL);
+    steps.complete("summaries-requested");
+    steps.ask("agency-summaries", "icb", RESPONDENT);
+    steps.ask("agency-summaries", "kent-police", DRAFTER);
+    declare(kent, RESPONDENT, DRAFTER);
+    steps.collectReturns("summary", "involvement", "mental-health");
+    kent.get(DRAFTER, steps.returnUrl(DRAFTER));
+    kent.onCase(UNIT, "{'do': 'set-aside', 'reason': '$SET_ASIDE_REASON'}");
+    return kent;
+  }
+
+  private static void declare(CanaryCase kent, Role... roles) {
+    for (Role role : roles) {
+      kent.onAccess(
+          role,
+          "{'do': 'declare', 'person': '@%s', 'declarations': ['no-conflict', 'confidentiality']}",
+          role);
+    }
+  }
+
+  /** A new partnership on the national core, which says nothing about who sees what. */
+  CanaryCase fromTemplate() {
+    CanaryCase opened = new CanaryCase(users, openPartnership());
+    opened.cast(UNIT, FOUNDER_ID);
+    opened.cast(OPERATOR, OPERATOR_ID);
+    opened.castAs(
+        SCRUTINEER, "'kind': 'post', 'agency': 'council', 'post': 'independent-scrutineer'");
+    opened.castAs(
+        DECIDER,
+        "'kind': 'seat', 'agency': 'care-board', 'body': 'safeguarding-partners', 'seat': 'health'");
+    opened.castFor(REFERRER, "police-force");
+    opened.castFor(RESPONDENT, "hospitals");
+    opened.castFor(DRAFTER, "education");
+    castRequesters(opened, "care-board");
+    CanarySteps steps = new CanarySteps(opened);
+    steps.refer(REFERRER, TEMPLATE_REFERRAL, "police-force");
+    steps.attach(REFERRER, "referral", Canary.REFERRAL_FILE);
+    steps.complete("panel-notified");
+    steps.ask("agency-facts", "hospitals", RESPONDENT);
+    steps.ask("agency-facts", "education", DRAFTER);
+    steps.collectReturns("given", "what-is-known", "council");
+    steps.manageAccess();
+    steps.callMeeting("safeguarding-partners", "decision", NO_SECRET);
+    steps.attend(Map.of("@DECIDER", "health"));
+    steps.decide("none", Map.of(), NO_SECRET);
+    steps.confirmMinutes();
+    steps.scrutinise();
+    steps.agreeActions("council");
+    steps.finish();
+    JsonNode draft = opened.post(UNIT, opened.api() + "/drafts", "{}");
+    opened.remember("draft", draft.at("/draft/draft").asText());
+    return opened;
+  }
+
+  /**
+   * A sandbox whose policy has the rules that no bundled framework has: blind steps, a manager who
+   * agrees to a return first, extensions, and a body that answers access requests.
+   */
+  CanaryCase sandbox() {
+    String real = openPartnership();
+    CanaryCase sandbox = new CanaryCase(users, openSandbox(real));
+    sandbox.isSandboxOf(real);
+    sandbox.cast(UNIT, "business-manager");
+    sandbox.cast(DECIDER, "first-reader");
+    sandbox.cast(BLIND_READER, "second-reader");
+    sandbox.cast(ACCESS_APPROVER, "safeguarding-partners-health");
+    sandbox.cast(ARBITER, "arbiter");
+    sandbox.cast(DRAFTER, "school-lead");
+    sandbox.cast(MANAGER, "school-head");
+    sandbox.cast(OUTSIDER, "ward-sister");
+    CanarySteps steps = new CanarySteps(sandbox);
+    steps.refer(UNIT, TEMPLATE_REFERRAL, "council");
+    steps.attach(UNIT, "referral", Canary.REFERRAL_FILE);
+    steps.complete("panel-notified");
+    steps.ask("agency-facts", "education", DRAFTER);
+    sandbox.onAccess(DRAFTER, "{'do': 'take-part', 'agency': 'education', 'person': '@MANAGER'}");
+    steps.saveDraft("what-is-known");
+    steps.onReturn(
+        DRAFTER,
+        "{'do': 'ask-for-word', 'manager': '@MANAGER', 'answer': 'given', 'seen': {'what-is-known': 1}}");
+    sandbox.post(
+        MANAGER,
+        steps.returnUrl(DRAFTER),
+        "{'do': 'hand-back-return', 'reason': '$MANAGER_COMMENT'}");
+    steps.requestAccess(OUTSIDER, Canary.REFUSED_REQUEST_REASON);
+    sandbox.onAccess(
+        ACCESS_APPROVER,
+        "{'do': 'agree-access', 'person': '@OUTSIDER', 'answer': 'refuse', 'reason':"
+            + " '$ACCESS_REFUSAL_REASON'}");
+    sandbox.onCase(
+        UNIT,
+        "{'do': 'extend', 'review': 'review-1', 'step': 'papers-ready', 'rule': 'NA-C-10',"
+            + " 'until': '%s', 'reason': '$EXTENSION_REASON'}",
+        day(40));
+    sandbox.onCase(
+        ACCESS_APPROVER,
+        "{'do': 'agree', 'review': 'review-1', 'step': 'decision', 'act': 'extend', 'to': 'NA-C-12',"
+            + " 'until': '%s', 'reason': '$MEMBER_AGREEMENT'}",
+        day(60));
+    String onDecision = "'review': 'review-1', 'step': 'decision'";
+    sandbox.onCase(
+        ACCESS_APPROVER, "{'do': 'raise-disagreement', %s, 'reason': '$DISAGREEMENT'}", onDecision);
+    sandbox.onCase(
+        DECIDER,
+        "{'do': 'escalate-disagreement', %s, 'rung': 2, 'reason': '$ESCALATION'}",
+        onDecision);
+    sandbox.onCase(
+        DECIDER,
+        "{'do': 'decide', 'review': 'review-1', 'step': 'first-view', 'option': 'not-sound',"
+            + " 'answers': {'first-reasons': '$BLIND_DECISION'}}");
+    sandbox.onCase(
+        UNIT,
+        "{'do': 'agree-actions', 'review': 'review-1', 'step': 'first-view', 'recommends':"
+            + " '$BLIND_RECOMMENDATION', 'actions': [{'what': '$BLIND_ACTION', 'agency':"
+            + " 'police-force', 'by': '%s'}]}",
+        day(30));
+    sandbox.onCase(
+        UNIT,
+        "{'do': 'open-review', 'type': 'death-notice', 'agency': 'police-force', 'facts':"
+            + " {'looked-after': true}, 'answers': {'circumstances': '$OTHER_REVIEW_NARRATIVE'}}");
+    sandbox.remember("review", "review-2");
+    sandbox.remember("step", "second-view");
+    sandbox.remember("action", "1");
+    sandbox.remember("entry", sandbox.entryWith(Canary.BLIND_DECISION).path("place").asText());
+    sandbox.remember("decision entry", sandbox.ids("entry").get(1));
+    steps.buildPack(sandbox.caseUrl() + "/reviews/review-1/packs");
+    return sandbox;
+  }
+
+  private static void castRequesters(CanaryCase subject, String agency) {
+    subject.castFor(GRANTED, agency);
+    subject.castFor(OUTSIDER, agency);
+  }
+
+  private String openPartnership() {
+    JsonNode opened =
+        TenantTestData.post(
+            users.signedIn(OPERATOR_ID),
+            "/api/operator/partnerships",
+            "{'name': 'Canary "
+                + UUID.randomUUID()
+                + "', 'region': 'england-and-wales', 'template': 'children', 'person': 'Jo Hartley',"
+                + " 'agency': 'council', 'post': 'business-manager'}");
+    String join = "{'link': '" + opened.path("link").asText() + "'}";
+    return TenantTestData.post(users.signedIn(FOUNDER_ID), "/api/join", join)
+        .path("partnership")
+        .asText();
+  }
+
+  private String openSandbox(String partnership) {
+    CrawlUser founder = users.signedIn(FOUNDER_ID);
+    String api = "/api/partnerships/" + partnership;
+    JsonNode begun = TenantTestData.post(founder, api + "/drafts", "{}");
+    String draft = begun.at("/draft/draft").asText();
+    TenantTestData.write(
+        founder, api + "/drafts/" + draft + "/text", withMoreRules(begun.path("text").asText()), 1);
+    return TenantTestData.post(founder, api + "/sandbox", "{'draft': '" + draft + "'}")
+        .path("sandbox")
+        .asText();
+  }
+
+  private static String withMoreRules(String template) {
+    String blindStep =
+        """
+        THIS-view:
+          decision: What the THIS reader finds
+          who: THIS-reader
+          blind to: OTHER-view
+          rule: NA-C-10
+          options: { sound: Practice was sound, not-sound: Practice fell short }
+          if they disagree: not set
+          set by case: No day is set.
+          asks: { THIS-reasons: { name: Reasons, takes: text } }
+        """;
+    String steps =
+        blindStep.replace("THIS", "first").replace("OTHER", "second")
+            + blindStep.replace("THIS", "second").replace("OTHER", "first")
+            + """
+            papers-ready:
+              duty: Papers ready
+              who: business-manager
+              rule: NA-C-10
+              within: 10 days
+              of: referral
+              extension: { by: business-manager, rule: NA-C-10 }
+            agency-facts:
+              a manager agrees first: yes
+            """;
+    String posts =
+        """
+        access: { rule: NA-C-10, answered by: [safeguarding-partners] }
+        ladders:
+          upwards: { name: Escalation, rule: NA-C-10, rungs: [{ who: first-reader }, { who: arbiter }] }
+        posts:
+          arbiter: { name: Arbiter }
+          first-reader: { name: First reader }
+          second-reader: { name: Second reader }
+          school-lead: { name: Safeguarding lead, agency: education }
+          school-head: { name: Head teacher, agency: education }
+          ward-sister: { name: Ward sister, agency: hospitals }
+        """;
+    String limit = "            within: 15 working days\n";
+    String deathFacts = "died, looked-after, care-leaver]\n";
+    return template
+        .replace("if they disagree: not set", "if they disagree: upwards")
+        .replace("\nposts:\n", "\n" + posts)
+        .replace("      agency-facts:\n", steps.indent(6))
+        .replace(
+            limit, limit + "extension: { by: safeguarding-partners, rule: NA-C-12 }".indent(12))
+        .replace(
+            deathFacts,
+            deathFacts + "asks: { circumstances: { name: Circumstances, takes: text } }".indent(6));
+  }
+}

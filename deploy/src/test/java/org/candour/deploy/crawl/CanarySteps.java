@@ -1,0 +1,379 @@
+package org.candour.deploy.crawl;
+
+import static org.candour.deploy.crawl.CanaryCase.day;
+import static org.candour.deploy.crawl.Role.CONFLICTED;
+import static org.candour.deploy.crawl.Role.DECIDER;
+import static org.candour.deploy.crawl.Role.DRAFTER;
+import static org.candour.deploy.crawl.Role.GRANTED;
+import static org.candour.deploy.crawl.Role.NOT_INVOLVED;
+import static org.candour.deploy.crawl.Role.OUTSIDER;
+import static org.candour.deploy.crawl.Role.RESPONDENT;
+import static org.candour.deploy.crawl.Role.SCRUTINEER;
+import static org.candour.deploy.crawl.Role.UNIT;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+
+/** The parts of a review that are the same in every framework, each storing its canaries. */
+final class CanarySteps {
+  private final CanaryCase subject;
+
+  CanarySteps(CanaryCase subject) {
+    this.subject = subject;
+  }
+
+  void refer(Role referrer, String referral, Object... values) {
+    JsonNode referred = subject.post(referrer, subject.api() + "/cases", referral, values);
+    subject.remember("reference", referred.path("reference").asText());
+    subject.remember("review", "review-1");
+    subject.remember("type", referred.at("/reviews/0/type/id").asText());
+    subject.get(UNIT, subject.caseUrl()).path("papers").findValuesAsText("paper").stream()
+        .distinct()
+        .forEach(paper -> subject.remember("paper", paper));
+    subject.remember("entry", subject.entryWith(Canary.SUBJECT_NAME).path("place").asText());
+  }
+
+  void attach(Role role, String step, Canary canary) {
+    attachToCase(role, "review=review-1&step=" + step, canary);
+  }
+
+  void attachToCase(Role role, String query, Canary canary) {
+    JsonNode file = subject.attach(role, subject.caseUrl(), query, canary);
+    subject.remember("case file", file.path("file").asText());
+  }
+
+  void complete(String step) {
+    complete(step, "'answers': {}");
+  }
+
+  void complete(String step, String fields) {
+    subject.onCase(UNIT, "{'do': 'do-step', 'review': 'review-1', 'step': '%s', %s}", step, fields);
+  }
+
+  /** Asks one agency for information, with the user in this role as its contact. */
+  void ask(String step, String agency, Role contact) {
+    if (subject.ids("return step").isEmpty()) {
+      subject.remember("return step", step);
+    }
+    String message =
+        switch (contact) {
+          case RESPONDENT -> ", 'words': '$REQUEST_TO_RESPONDENT'";
+          case DRAFTER -> ", 'words': '$REQUEST_TO_DRAFTER'";
+          default -> "";
+        };
+    subject.remember("agency of " + contact, agency);
+    subject.onCase(
+        UNIT,
+        "{'do': 'ask-agencies', 'review': 'review-1', 'step': '%s', 'agencies': ['%s'],"
+            + " 'contacts': [{'agency': '%s', 'person': '@%s'}]%s}",
+        step,
+        agency,
+        agency,
+        contact,
+        message);
+  }
+
+  /** The respondent sends a return, the business unit records another, and a third is a draft. */
+  void collectReturns(String option, String field, String otherAgency) {
+    String step = subject.id("return step");
+    String answers = subject.answers(step, option, Canary.RETURN);
+    String otherAnswers = subject.answers(step, option, Canary.OTHER_RETURN);
+    subject.onCase(
+        UNIT,
+        "{'do': 'ask-agencies', 'review': 'review-1', 'step': '%s', 'agencies': ['%s']}",
+        step,
+        otherAgency);
+    attach(UNIT, step + "&agency=" + otherAgency, Canary.OTHER_RETURN_FILE);
+    complete(
+        step,
+        "'basis': 'report', 'happened': '"
+            + Instant.now()
+            + "', 'agency': '"
+            + otherAgency
+            + "', 'answer': '"
+            + option
+            + "', 'answers': "
+            + otherAnswers);
+    attach(RESPONDENT, step + "&agency=" + agencyOf(RESPONDENT), Canary.RETURN_FILE);
+    onReturn(RESPONDENT, "{'do': 'send-return', 'answer': '%s', 'answers': %s}", option, answers);
+    String place = subject.entryWith(Canary.RETURN).path("place").asText();
+    subject.remember("return entry", place);
+    subject.remember("entry", place);
+    subject.remember("field", field);
+    subject.remember("agency", agencyOf(RESPONDENT));
+    if (subject.roles().contains(NOT_INVOLVED)) {
+      onReturn(NOT_INVOLVED, "{'do': 'send-return', 'answer': 'not-involved'}");
+    }
+    correctAndErase(place, field);
+    saveDraft(field);
+  }
+
+  /** An erasure also removes private notes and packs, so it comes before them. */
+  private void correctAndErase(String place, String field) {
+    String correction = "{'do': 'correct', 'place': %s, 'field': '%s', 'value': '$%s'}";
+    subject.onCase(UNIT, correction, place, field, Canary.ERASED_ANSWER);
+    JsonNode mistake = subject.entryWith(Canary.ERASED_ANSWER);
+    subject.onCase(UNIT, correction, place, field, Canary.RETURN_CORRECTION);
+    subject.onCase(
+        UNIT,
+        "{'do': 'erase', 'values': [{'place': %s, 'field': '%s'}], 'reason': '$ERASURE_REASON',"
+            + " 'confirm': 'cannot be undone'}",
+        mistake.path("place"),
+        mistake.at("/what/answers").fieldNames().next());
+    subject.disclosures().erased(Canary.ERASED_ANSWER);
+  }
+
+  void saveDraft(String field) {
+    String agency = agencyOf(DRAFTER);
+    subject.remember("agency", agency);
+    onReturn(DRAFTER, "{'do': 'save-return', 'answers': {'%s': '$DRAFT_RETURN'}}", field);
+    attach(DRAFTER, subject.id("return step") + "&agency=" + agency, Canary.DRAFT_RETURN_FILE);
+  }
+
+  private String agencyOf(Role contact) {
+    return subject.id("agency of " + contact);
+  }
+
+  JsonNode onReturn(Role contact, String body, Object... values) {
+    return subject.post(contact, returnUrl(contact), body, values);
+  }
+
+  String returnUrl(Role contact) {
+    return subject.caseUrl()
+        + "/reviews/review-1/steps/"
+        + subject.id("return step")
+        + "/returns/"
+        + agencyOf(contact);
+  }
+
+  /** One request is granted and one refused. A conflict of interest is declared, and one ended. */
+  void manageAccess() {
+    requestAccess(GRANTED, Canary.GRANTED_REQUEST_REASON);
+    String grant = "{'do': 'give-access', 'person': '@%s', 'until': '%s'}";
+    subject.onAccess(UNIT, grant, GRANTED, day(9));
+    requestAccess(OUTSIDER, Canary.REFUSED_REQUEST_REASON);
+    subject.onAccess(UNIT, grant, OUTSIDER, day(9));
+    subject.onAccess(
+        UNIT, "{'do': 'end-access', 'person': '@OUTSIDER', 'reason': '$ACCESS_END_REASON'}");
+    requestAccess(OUTSIDER, Canary.REFUSED_REQUEST_REASON);
+    subject.onAccess(
+        UNIT, "{'do': 'refuse-access', 'person': '@OUTSIDER', 'reason': '$ACCESS_REFUSAL_REASON'}");
+    String conflict = "{'do': 'declare-conflict', 'person': '@%s', 'reason': '$CONFLICT_REASON'}";
+    subject.onAccess(UNIT, conflict, OUTSIDER);
+    subject.onAccess(
+        UNIT, "{'do': 'end-conflict', 'person': '@OUTSIDER', 'reason': '$CONFLICT_END_REASON'}");
+    if (subject.roles().contains(CONFLICTED)) {
+      subject.onAccess(UNIT, conflict, CONFLICTED);
+    }
+    subject.remember("entry", subject.entryWith(Canary.CONFLICT_REASON).path("place").asText());
+  }
+
+  void requestAccess(Role role, Canary reason) {
+    subject.post(
+        role,
+        subject.api() + "/access-requests",
+        "{'reference': '%s', 'reason': '$%s'}",
+        subject.id("reference"),
+        reason);
+  }
+
+  /** Calls a meeting for now with the decision on its agenda, and calls off a later one. */
+  void callMeeting(String body, String step, String overrideReason) {
+    String meetings = subject.api() + "/bodies/" + body + "/meetings";
+    String call = "{'startsAt': '%s', 'mode': 'remote'}";
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    subject.remember("body", body);
+    subject.remember("step", step);
+    subject.remember("meeting", subject.post(UNIT, meetings, call, now).path("meeting").asText());
+    JsonNode listed =
+        subject.onMeeting(
+            UNIT,
+            "{'do': 'list-item', 'reference': '%s', 'review': 'review-1', 'step': '%s', 'why': '%s'}",
+            subject.id("reference"),
+            step,
+            overrideReason);
+    subject.remember("item", listed.at("/items/0/item").asText());
+    subject.onMeeting(
+        UNIT,
+        "{'do': 'set-joining-link', 'link': 'https://video.example.org/%s'}",
+        subject.disclosures().word(Canary.JOINING_LINK));
+    JsonNode file = subject.attach(UNIT, subject.meetingUrl(), "", Canary.MEETING_FILE);
+    subject.remember("meeting file", file.path("file").asText());
+    subject.remember("meeting file entry", file.path("place").asText());
+    String later =
+        subject.post(UNIT, meetings, call, now.plus(30, ChronoUnit.DAYS)).path("meeting").asText();
+    subject.post(
+        UNIT,
+        meetings + "/" + later + "/entries",
+        "{'do': 'call-off-meeting', 'reason': '$CANCELLATION_REASON'}");
+    subject.remember("cancelled meeting", later);
+  }
+
+  /** Records who attends, by person and seat, and that the decider chairs. */
+  void attend(Map<String, String> seats) {
+    seats.forEach(
+        (person, seat) ->
+            subject.onMeeting(
+                UNIT,
+                "{'do': 'arrive', 'person': '%s', 'as': 'member', 'mode': 'remote', 'seat': '%s'}",
+                person,
+                seat));
+    JsonNode meeting = subject.onMeeting(UNIT, "{'do': 'take-chair', 'person': '@DECIDER'}");
+    subject.remember(
+        "arrival", TenantTestData.last(meeting.path("history"), "arrived").path("place").asText());
+  }
+
+  /** The meeting decides, with these members voting in favour. */
+  void decide(String option, Map<String, String> voters, String overrideReason) {
+    subject.onMeeting(
+        UNIT,
+        "{'do': 'decide-item', 'item': '%s', 'option': '%s', 'answers': %s, 'votes': %s, 'why': '%s'}",
+        subject.id("item"),
+        option,
+        subject.answers(subject.id("step"), option, Canary.DECISION_REASONS),
+        voters.entrySet().stream()
+            .map(voter -> vote(voter.getKey(), voter.getValue(), "aye"))
+            .toList(),
+        overrideReason);
+    String place = subject.entryWith(Canary.DECISION_REASONS).path("place").asText();
+    subject.remember("decision entry", place);
+    subject.remember("entry", place);
+    subject.remember("option", option);
+  }
+
+  static String vote(String person, String seat, String ballot) {
+    return "{'person': '" + person + "', 'seat': '" + seat + "', 'ballot': '" + ballot + "'}";
+  }
+
+  /** The chair sends the minutes back once, and then confirms them. */
+  void confirmMinutes() {
+    for (JsonNode part : subject.get(UNIT, subject.meetingUrl() + "/minutes").path("parts")) {
+      String id = part.path("part").asText();
+      boolean onCase = id.equals(subject.id("item"));
+      if (onCase || id.equals("other-business")) {
+        subject.onMinutes(
+            UNIT,
+            "{'do': 'write-minutes', 'part': '%s', 'text': '$%s', 'seen': %s}",
+            id,
+            onCase ? Canary.MINUTES_ON_CASE : Canary.MINUTES_OTHER_BUSINESS,
+            part.path("mark"));
+      }
+    }
+    String send = "{'do': 'send-minutes'}";
+    subject.onMinutes(
+        DECIDER,
+        "{'do': 'return-minutes', 'place': %s, 'reason': '$COMMENT_ON_MINUTES'}",
+        subject.onMinutes(UNIT, send).at("/sent/place"));
+    subject.get(UNIT, subject.meetingUrl() + "/minutes"); // shows the comment until they are sent
+    subject.onMinutes(
+        DECIDER,
+        "{'do': 'confirm-minutes', 'place': %s}",
+        subject.onMinutes(UNIT, send).at("/sent/place"));
+  }
+
+  /** One action for the respondent's agency, taken through its life, and one for another agency. */
+  void agreeActions(String otherAgency) {
+    String agency = agencyOf(RESPONDENT);
+    subject.onCase(
+        UNIT,
+        "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '$RECOMMENDATION', 'actions':"
+            + " [{'what': '$ACTION', 'agency': '%s', 'person': '@RESPONDENT', 'by': '%s'},"
+            + " {'what': '$OTHER_ACTION', 'agency': '%s', 'by': '%s'}]}",
+        agency,
+        day(30),
+        otherAgency,
+        day(30));
+    subject.remember("action", "1");
+    subject.remember("action", "2");
+    subject.onCase(
+        UNIT,
+        "{'do': 'change-action', 'action': 'action-1', 'agency': '%s', 'person': '@RESPONDENT',"
+            + " 'by': '%s', 'reason': '$ACTION_CHANGE_REASON'}",
+        agency,
+        day(40));
+    attach(RESPONDENT, "action-1", Canary.ACTION_FILE);
+    subject.post(
+        RESPONDENT,
+        subject.caseUrl() + "/actions/action-1",
+        "{'progress': 'done', 'text': '$ACTION_PROGRESS'}");
+    subject.onCase(
+        UNIT,
+        "{'do': 'answer-action', 'action': 'action-1', 'accepts': false, 'text': '$ACTION_FEEDBACK'}");
+  }
+
+  void scrutinise() {
+    subject.onCase(
+        SCRUTINEER, "{'do': 'note-scrutiny', 'note': 'challenge', 'text': '$SCRUTINY_NOTE'}");
+    subject.onCase(
+        UNIT,
+        "{'do': 'answer-challenge', 'place': %s, 'text': '$CHALLENGE_ANSWER'}",
+        subject.entryWith(Canary.SCRUTINY_NOTE).path("place"));
+    JsonNode drawn =
+        subject.post(
+            SCRUTINEER,
+            subject.api() + "/scrutiny/samples",
+            "{'from': '%s', 'to': '%s', 'size': 50, 'seed': 'canary'}",
+            day(-1),
+            day(0));
+    subject.remember("sample", drawn.at("/sample/place").asText());
+  }
+
+  /** Stores what does not depend on the review's progress, and builds the packs. */
+  void finish() {
+    attachToCase(UNIT, "", Canary.CASE_FILE);
+    String notes = subject.caseUrl() + "/notes";
+    subject.post(UNIT, notes, "{'note': 'note-1', 'text': '$UNIT_TASK', 'by': '%s'}", day(1));
+    subject.post(DECIDER, notes, "{'note': 'note-1', 'text': '$DECIDER_NOTE'}");
+    endAnAppointment();
+    String retention = subject.api() + "/retention";
+    hold(retention + "/cases/" + subject.id("reference") + "/entries");
+    hold(retention + "/people/entries?person=" + subject.id("person"));
+    String reviewPacks = subject.caseUrl() + "/reviews/review-1/packs";
+    buildPack(reviewPacks);
+    subject.post(DECIDER, reviewPacks + "/1/notes", "{'part': 1, 'text': '$DECIDER_PACK_NOTE'}");
+    if (!subject.ids("meeting").isEmpty()) {
+      hold(subject.meetingUrl().replace(subject.api(), retention) + "/entries");
+    }
+  }
+
+  void buildPack(String packs) {
+    subject.post(UNIT, packs, "");
+    Polling.until(
+        "the pack is built", () -> subject.get(UNIT, packs + "/1").path("pages").asInt() > 0);
+    subject.remember("pack", packs + "/1");
+  }
+
+  private void hold(String entries) {
+    subject.post(UNIT, entries, "{'do': 'place-hold', 'reason': '$HOLD_REASON'}");
+    subject.post(UNIT, entries, "{'do': 'lift-hold', 'reason': '$HOLD_REASON'}");
+    subject.post(UNIT, entries, "{'do': 'place-hold', 'reason': '$HOLD_REASON'}");
+  }
+
+  private void endAnAppointment() {
+    String leaver = "leaver-" + subject.disclosures().tag();
+    JsonNode people =
+        subject.addExtra(leaver, "'kind': 'agency', 'agency': '" + agencyOf(DRAFTER) + "'");
+    JsonNode appointment =
+        people.path("people").findParents("appointments").stream()
+            .filter(person -> person.path("person").asText().equals(leaver))
+            .findFirst()
+            .orElseThrow()
+            .at("/appointments/0");
+    JsonNode journal = subject.get(UNIT, subject.api() + "/people/journal");
+    subject.remember("person", leaver);
+    subject.remember("appointment", appointment.path("appointment").asText());
+    subject.remember("people entry", appointment.path("place").asText());
+    subject.remember(
+        "people entry",
+        TenantTestData.last(journal.path("entries"), "person-named").path("place").asText());
+    subject.post(
+        UNIT,
+        subject.api() + "/people/entries",
+        "{'do': 'end-appointment', 'appointment': %s, 'until': '%s', 'because': 'other', 'reason':"
+            + " '$APPOINTMENT_END_REASON'}",
+        appointment.path("appointment"),
+        day(5));
+  }
+}

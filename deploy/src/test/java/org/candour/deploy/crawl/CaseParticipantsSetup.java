@@ -1,0 +1,248 @@
+package org.candour.deploy.crawl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Creates, through the REST API, the people connected with one case: a new appointee invited to an
+ * item, an agency representative, one with a conflict of interest, one with a pending access
+ * request and one with a granted request. It also creates a form that a business unit member
+ * submitted after their session expired.
+ *
+ * @param base the partnership's REST API path
+ * @param mark the marker word in every name and text
+ */
+record CaseParticipantsSetup(Cast cast, String base, String reference, String mark) {
+  private static final Pattern KEPT = Pattern.compile("name=\"id\" value=\"([0-9a-f]+)\"");
+
+  /**
+   * The users and their roles.
+   *
+   * @param asking the users who request access to the case; the first request stays pending
+   * @param late a business unit member whose session has expired
+   * @param scrutineer the scrutineer, if there is one
+   */
+  record Cast(
+      CrawlUser unit,
+      Map<String, CrawlUser> asking,
+      CrawlUser late,
+      Optional<CrawlUser> scrutineer) {}
+
+  /** Creates the data and returns its ids by parameter name. */
+  Map<String, String> create(String agency, String meeting, String item) {
+    Map<String, String> all = new HashMap<>();
+    String robin = named("Robin");
+    String two = named("Sam");
+    all.putAll(appointed(robin, agency));
+    all.put("people/erase:place", lastNamed());
+    all.putAll(invited(agency));
+    say("declare-conflict", two, ", 'reason': 'MARK is a relative.'");
+    all.putAll(answering(named("Alex")));
+    TenantTestData.post(
+        cast.unit(),
+        meeting + "/entries",
+        "{'do': 'invite', 'item': '" + item + "', 'person': '" + robin + "'}");
+    for (String form :
+        List.of("invite", "end-invitation", "name-person", "appoint", "say-how-to-reach")) {
+      all.put(form + ":person", robin);
+    }
+    all.put("who", robin);
+    all.put("name", "Robin " + mark);
+    all.put("declare-conflict:person", two);
+    all.put("end-conflict:person", two);
+    all.putAll(asked());
+    all.put("kept", savedForm());
+    String sample = cast.scrutineer().map(this::sampled).orElse("1");
+    all.put("getSample:place", sample);
+    all.put("samples/{place}:place", sample);
+    String closure = closed();
+    for (String asked :
+        List.of("previewClosure", "openDays", "answerClosureDays", "calendar/{place}")) {
+      all.put(asked + ":place", closure);
+    }
+    return all;
+  }
+
+  /** Closes an unused day far in the future and returns the entry's sequence number. */
+  private String closed() {
+    String days = base + "/closure-days";
+    String known = TenantTestData.get(cast.unit(), days).toString();
+    LocalDate day = LocalDate.now(TenantTestData.LONDON).plusDays(200);
+    while (day.getDayOfWeek().getValue() > 5 || known.contains(day.toString())) {
+      day = day.plusDays(1);
+    }
+    JsonNode now =
+        TenantTestData.post(
+            cast.unit(), days, "{'from': '" + day + "', 'name': 'Closed for " + mark + "'}");
+    JsonNode all = now.path("closures");
+    return all.path(all.size() - 1).path("place").asText();
+  }
+
+  /** Makes the person a representative of the referring agency. */
+  private Map<String, String> answering(String person) {
+    String agency =
+        TenantTestData.get(cast.unit(), base + "/cases/" + reference)
+            .at("/reviews/0/agency")
+            .asText();
+    appointed(person, agency);
+    say("take-part", person, ", 'agency': '" + agency + "'");
+    return Map.of("take-part:person", person, "end-part:person", person, "end-part:agency", agency);
+  }
+
+  private String named(String first) {
+    String id = (first + "-" + mark).toLowerCase(Locale.ROOT);
+    TenantTestData.post(
+        cast.unit(),
+        base + "/people/entries",
+        "{'do': 'name-person', 'person': '" + id + "', 'name': '" + first + " " + mark + "'}");
+    return id;
+  }
+
+  /** Creates a pending invitation, and the values for inviting another person. */
+  private Map<String, String> invited(String agency) {
+    String address = mark.toLowerCase(Locale.ROOT) + "@example.org";
+    JsonNode now =
+        TenantTestData.post(
+            cast.unit(),
+            base + "/people/entries",
+            "{'do': 'invite-person', 'address': '"
+                + address
+                + "', 'name': 'Nora "
+                + mark
+                + "', 'kind': 'agency', 'agency': '"
+                + agency
+                + "', 'from': '"
+                + LocalDate.now(TenantTestData.LONDON)
+                + "'}");
+    String invited =
+        now.path("people").findParents("invited").stream()
+            .filter(invitation -> invitation.path("address").asText().equals(address))
+            .map(invitation -> invitation.path("person").asText())
+            .findFirst()
+            .orElseThrow();
+    return Map.of(
+        "invite-again:person",
+        invited,
+        "withdraw-invitation:person",
+        invited,
+        "confirm-account:request",
+        "1",
+        "decline-account:request",
+        "1",
+        "invite-person:kind",
+        "agency",
+        "address",
+        "new-" + address,
+        "telephone",
+        "01632 960 001",
+        "invite-person:name",
+        "Nora " + mark);
+  }
+
+  /** Returns the location of a name that can be erased. */
+  private String lastNamed() {
+    JsonNode journal = TenantTestData.get(cast.unit(), base + "/people/journal");
+    return TenantTestData.last(journal.path("entries"), "person-named").path("place").asText();
+  }
+
+  /** Appoints the person to an agency, which needs no declarations under the framework. */
+  private Map<String, String> appointed(String person, String agency) {
+    JsonNode now =
+        TenantTestData.post(
+            cast.unit(),
+            base + "/people/entries",
+            "{'do': 'appoint', 'person': '"
+                + person
+                + "', 'kind': 'agency', 'agency': '"
+                + agency
+                + "', 'from': '"
+                + LocalDate.now(TenantTestData.LONDON)
+                + "'}");
+    for (JsonNode listedPerson : now.path("people")) {
+      if (listedPerson.path("person").asText().equals(person)) {
+        JsonNode made = listedPerson.path("appointments").path(0);
+        return Map.of(
+            "appointment", made.path("appointment").asText(),
+            "withdraw-appointment:place", made.path("place").asText(),
+            "people/withdraw:place", made.path("place").asText());
+      }
+    }
+    throw new IllegalStateException(now.toString());
+  }
+
+  private Map<String, String> asked() {
+    Map<String, String> all = new HashMap<>();
+    cast.asking()
+        .forEach(
+            (person, who) -> {
+              TenantTestData.post(
+                  who,
+                  base + "/access-requests",
+                  "{'reference': '"
+                      + reference
+                      + "', 'reason': 'I know MARK.'}".replace("MARK", mark));
+              if (all.isEmpty()) {
+                all.put("give-access:person", person);
+                all.put("refuse-access:person", person);
+              } else {
+                say(
+                    "give-access",
+                    person,
+                    ", 'until': '" + LocalDate.now(TenantTestData.LONDON).plusDays(9) + "'");
+              }
+              all.put("end-access:person", person);
+            });
+    return all;
+  }
+
+  /** Draws a sample, which must not leak to other partnerships, and returns its sequence number. */
+  private String sampled(CrawlUser scrutineer) {
+    return TenantTestData.post(
+            scrutineer,
+            base + "/scrutiny/samples",
+            "{'from': '2020-01-01', 'to': '2099-12-31', 'size': 50, 'seed': '" + mark + "'}")
+        .at("/sample/place")
+        .asText();
+  }
+
+  private void say(String what, String person, String more) {
+    TenantTestData.post(
+        cast.unit(),
+        base + "/cases/" + reference + "/access/entries",
+        "{'do': '" + what + "', 'person': '" + person + "'" + more.replace("MARK", mark) + "}");
+  }
+
+  /** Creates a saved form, which is kept in that browser only for the user who submitted it. */
+  private String savedForm() {
+    Set<String> before = allSavedForms();
+    String page = base.replaceFirst("^/api/partnerships", "/p") + "/cases/" + reference + "/facts";
+    CrawlResponse late =
+        cast.late().send(cast.late().form(page, "&page-title=Facts&reason=What+" + mark + "+was"));
+    Set<String> after = allSavedForms();
+    after.removeAll(before);
+    if (after.size() != 1) {
+      throw new IllegalStateException(page + " kept " + after + "\n" + late);
+    }
+    return after.iterator().next();
+  }
+
+  private Set<String> allSavedForms() {
+    CrawlResponse shown =
+        cast.unit().send(new CrawlRequest("kept", "GET", "/kept", "", "", Map.of()));
+    Set<String> ids = new TreeSet<>();
+    Matcher id = KEPT.matcher(shown.body());
+    while (id.find()) {
+      ids.add(id.group(1));
+    }
+    return ids;
+  }
+}

@@ -1,0 +1,66 @@
+package org.candour.deploy.crawl;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/** Collects the violations that a crawl found and counts its requests. */
+final class CrawlFindings {
+  private static final int TOO_OFTEN = 429;
+  private static final Duration PAUSE = Duration.ofSeconds(7);
+
+  private static final int SHOWN = 60;
+
+  private final List<String> all = Collections.synchronizedList(new ArrayList<>());
+  private final AtomicInteger requests = new AtomicInteger();
+
+  /** Sends the request and checks the response for strings that the user must not see. */
+  CrawlResponse send(CrawlUser who, CrawlRequest ask, Set<String> hidden) {
+    requests.incrementAndGet();
+    CrawlResponse answer = sendWithRetry(who, ask);
+    for (String mark : hidden) {
+      if (answer.contains(mark) && !ask.contains(mark)) {
+        add("LEAK of “" + mark + "”", who, ask, answer.toString());
+      }
+    }
+    return answer;
+  }
+
+  /** Retries a rate-limited request, because that response says nothing about isolation. */
+  private static CrawlResponse sendWithRetry(CrawlUser who, CrawlRequest ask) {
+    CrawlResponse answer = who.send(ask);
+    for (int i = 0; i < 5 && answer.status() == TOO_OFTEN; i++) {
+      LockSupport.parkNanos(PAUSE.toNanos());
+      answer = who.send(ask);
+    }
+    return answer;
+  }
+
+  void add(String what, CrawlUser who, CrawlRequest ask, String answer) {
+    all.add(
+        what + "\n  to " + who.role() + " at " + ask.operation() + ": " + ask + "\n  " + answer);
+  }
+
+  int requests() {
+    return requests.get();
+  }
+
+  int count() {
+    return all.size();
+  }
+
+  String report() {
+    List<String> kept = List.copyOf(all);
+    return kept.isEmpty()
+        ? ""
+        : kept.size()
+            + " findings, "
+            + kept.stream().filter(finding -> finding.startsWith("LEAK")).count()
+            + " of them leaks. These come first:\n"
+            + String.join("\n", kept.subList(0, Math.min(SHOWN, kept.size())));
+  }
+}

@@ -1,0 +1,294 @@
+package org.candour.deploy.crawl;
+
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/**
+ * Calls every endpoint with another partnership's data: under the caller's own partnership's URL,
+ * under the other's URL, and as a value in a request to the caller's own.
+ *
+ * <p>The response for another tenant's record must be identical to that for a non-existent one, in
+ * status, headers and body. If a request to an own URL contains another tenant's value, the
+ * response is compared with that for a value that no tenant has.
+ */
+final class CrossTenantCrawl {
+  private static final String SENTINEL = "zz-sentinel-zz";
+
+  private final TenantTestData home;
+  private final Set<String> hidden;
+  private final CrawlFindings findings;
+  private final boolean thorough;
+  private final Set<String> names;
+  private final Map<String, Boolean> ours = new ConcurrentHashMap<>();
+  private final Set<String> foreign = Collections.synchronizedSet(new TreeSet<>());
+
+  /**
+   * From one partnership to another.
+   *
+   * @param hidden what nobody of the first may be told
+   * @param thorough whether to also try the other framework's ids, which are not confidential, and
+   *     the saved-form parameter on every page instead of on one
+   */
+  CrossTenantCrawl(
+      TenantTestData home, Set<String> hidden, CrawlFindings findings, boolean thorough) {
+    this.home = home;
+    this.hidden = Set.copyOf(hidden);
+    this.findings = findings;
+    this.thorough = thorough;
+    this.names = names();
+  }
+
+  /** Returns how many of the other partnership's values were used. */
+  int foreignWords() {
+    return foreign.size();
+  }
+
+  /** Crawls every endpoint as one user, who has no role in the other partnership. */
+  void crawlAs(CrawlUser who, List<CrawlEndpoint> everything, List<TenantTestData> others) {
+    NotFoundBaseline usual = new NotFoundBaseline(who);
+    for (CrawlEndpoint asked : everything) {
+      if (!asked.open()) {
+        for (TenantTestData other : others) {
+          crawlUrls(who, asked, other, usual);
+          crawlValues(who, asked, other);
+        }
+      }
+    }
+  }
+
+  /** Only the URLs that name the other partnership or its records. */
+  void atForeignUrls(CrawlUser who, List<CrawlEndpoint> routes, TenantTestData other) {
+    NotFoundBaseline usual = new NotFoundBaseline(who);
+    routes.stream()
+        .filter(asked -> !asked.open())
+        .forEach(asked -> crawlUrls(who, asked, other, usual));
+  }
+
+  /** The baseline responses that a user gets for things that do not exist. */
+  private final class NotFoundBaseline {
+    private final CrawlResponse ofInterface;
+    private final CrawlResponse ofPages;
+    private final boolean signedIn;
+
+    NotFoundBaseline(CrawlUser who) {
+      String nothing = "/cases/" + CrawlParameterKind.OWN.madeUp("XX-2026-0001");
+      signedIn = who.token().isPresent();
+      ofInterface = read(who, "/api/partnerships/" + home.partnership() + nothing);
+      ofPages = read(who, "/p/" + home.partnership() + nothing);
+      int expected = signedIn ? 404 : 401;
+      if (ofInterface.status() != expected || ofPages.status() != (signedIn ? 404 : 303)) {
+        throw new IllegalStateException(ofInterface + "\n" + ofPages);
+      }
+    }
+
+    private CrawlResponse read(CrawlUser who, String path) {
+      return findings.send(who, new CrawlRequest("nothing", "GET", path, "", "", Map.of()), hidden);
+    }
+
+    /**
+     * Returns the response to a form posted to a non-existent case, which echoes what was written.
+     */
+    private CrawlResponse sent(CrawlUser who, CrawlRequest ask) {
+      // a case form accepts neither text as long as a policy nor files
+      String nowhere =
+          ask.path().contains("/policy/")
+              ? ask.path()
+                  .replaceFirst("^/p/[^/]+", "/p/" + CrawlParameterKind.OWN.madeUp("a-partnership"))
+              : "/p/"
+                  + home.partnership()
+                  + "/cases/"
+                  + CrawlParameterKind.OWN.madeUp("XX-2026-0001")
+                  + (ask.type().startsWith("multipart/") ? "/files" : "/conflict");
+      return findings.send(
+          who,
+          new CrawlRequest("nothing", "POST", nowhere, ask.type(), ask.body(), ask.headers()),
+          hidden);
+    }
+
+    void expectNotFound(CrawlUser who, CrawlRequest ask, CrawlResponse answer) {
+      boolean atTheDoor =
+          !signedIn
+              && !ask.isApiRequest()
+              && answer.status() == 303
+              && answer.head().contains("location=")
+              && answer.head().contains("/sign-in")
+              && answer.body().isEmpty();
+      CrawlResponse nothing =
+          ask.isApiRequest() ? ofInterface : ask.method().equals("POST") ? sent(who, ask) : ofPages;
+      if (!atTheDoor && !answer.normalised().equals(nothing.normalised())) {
+        findings.add("NOT AS WHAT IS NOT THERE", who, ask, answer.diff(nothing));
+      }
+    }
+  }
+
+  /** Tests the other tenant's URL, and the own URL with the other tenant's record ids. */
+  private void crawlUrls(
+      CrawlUser who, CrawlEndpoint asked, TenantTestData other, NotFoundBaseline usual) {
+    if (!asked.path().contains("partnership")) {
+      return;
+    }
+    CrawlRequest crawlRequest = asked.with(other.values());
+    usual.expectNotFound(who, crawlRequest, findings.send(who, crawlRequest, hidden));
+    note(asked.path(), other);
+    if (asked.path().stream().anyMatch(n -> !n.equals("partnership") && isForeign(n, other))) {
+      CrawlValues mixed = other.values().with("partnership", home.partnership());
+      CrawlRequest inOurs = asked.with(mixed, other.values(), Set.of());
+      CrawlResponse answer = findings.send(who, inOurs, hidden);
+      // a user without the permission is refused whichever record they name, even a non-existent
+      // one
+      boolean notTheirs = answer.status() == 403;
+      if (!notTheirs && asked.path().stream().anyMatch(n -> isRecord(n) && isForeign(n, other))) {
+        usual.expectNotFound(who, inOurs, answer);
+      } else {
+        compare(who, asked, answer, inOurs, mixed, other);
+      }
+    }
+  }
+
+  /** Tests an own URL that contains framework ids that only the other tenant has. */
+  private void compare(
+      CrawlUser who,
+      CrawlEndpoint asked,
+      CrawlResponse answer,
+      CrawlRequest sent,
+      CrawlValues mixed,
+      TenantTestData other) {
+    CrawlValues never = mixed;
+    CrawlResponse expected = answer;
+    for (String name : asked.path()) {
+      if (!name.equals("partnership") && isForeign(name, other)) {
+        String foreignValue = mixed.of(asked.what(), name);
+        String madeUp = CrawlParameterKind.of(name).madeUp(foreignValue);
+        never = never.with(name, madeUp);
+        expected = expected.substituting(madeUp, foreignValue);
+      }
+    }
+    CrawlResponse known = findings.send(who, asked.with(never, other.values(), Set.of()), hidden);
+    if (!expected.normalised().equals(known.normalised())) {
+      findings.add("NOT AS WHAT NEVER WAS", who, sent, expected.diff(known));
+    }
+  }
+
+  /** A request with the other tenant's value, and one with a value that no tenant has. */
+  private record Pair(
+      CrawlRequest foreignRequest, String word, CrawlRequest controlRequest, String madeUp) {}
+
+  /**
+   * Checks that both requests get the same response. Access is logged once a minute, so a minute
+   * boundary between the two changes the access log; read-only requests are therefore retried once.
+   */
+  private void expectSameResponse(CrawlUser who, Pair pair) {
+    String against = diff(who, pair);
+    if (!against.isEmpty() && pair.foreignRequest().method().equals("GET")) {
+      against = diff(who, pair);
+    }
+    if (!against.isEmpty()) {
+      findings.add("NOT AS WHAT NEVER WAS", who, pair.foreignRequest(), against);
+    }
+  }
+
+  private String diff(CrawlUser who, Pair pair) {
+    CrawlResponse told = findings.send(who, pair.foreignRequest(), hidden);
+    CrawlResponse known = findings.send(who, pair.controlRequest(), hidden);
+    CrawlResponse blank = told.substituting("«»", pair.word());
+    CrawlResponse expected = known.substituting("«»", pair.madeUp());
+    return blank.normalised().equals(expected.normalised()) ? "" : blank.diff(expected);
+  }
+
+  /** Tests an own URL with one of the other tenant's values in the query or body. */
+  private void crawlValues(CrawlUser who, CrawlEndpoint asked, TenantTestData other) {
+    for (String name : names) {
+      if (isTried(asked, name)
+          && takes(asked, name)
+          && !CrawlParameterKind.introducesValue(asked.what(), name)) {
+        for (String word : foreignValues(name, asked, other)) {
+          foreign.add(word);
+          String madeUp = CrawlParameterKind.of(name).madeUp(word);
+          expectSameResponse(
+              who, new Pair(put(asked, name, word), word, put(asked, name, madeUp), madeUp));
+        }
+      }
+    }
+  }
+
+  private boolean isTried(CrawlEndpoint asked, String name) {
+    if (name.equals("names") && asked.template().endsWith("bundle")) {
+      return false; // two bundles differ by the time they were made; the search takes the same
+      // names
+    }
+    boolean sharedFilter = name.equals("kept") && !asked.template().endsWith("/facts");
+    return thorough
+        || (CrawlParameterKind.of(name) != CrawlParameterKind.OF_FRAMEWORK && !sharedFilter);
+  }
+
+  private Set<String> names() {
+    Set<String> names = new TreeSet<>();
+    home.values().byName().keySet().forEach(n -> names.add(n.substring(n.indexOf(':') + 1)));
+    names.removeIf(n -> CrawlParameterKind.of(n) == CrawlParameterKind.COMMON && !n.equals("text"));
+    return names;
+  }
+
+  private List<String> foreignValues(String name, CrawlEndpoint asked, TenantTestData other) {
+    if (name.equals("text")) {
+      return asked.query().contains(name) ? searchTerms(other) : List.of();
+    }
+    return isForeign(name, other) ? List.of(other.values().of(asked.what(), name)) : List.of();
+  }
+
+  /** Returns search terms: the other tenant's case reference, a marker word and a person's name. */
+  private List<String> searchTerms(TenantTestData other) {
+    return List.of(
+        other.values().of("", "reference"),
+        other.values().of("", "mark"),
+        other.marks().stream().filter(m -> m.contains(" ")).findFirst().orElseThrow());
+  }
+
+  /**
+   * Builds the request with a fresh idempotency key, or the second would be treated as a retry of
+   * the first.
+   */
+  private CrawlRequest put(CrawlEndpoint asked, String name, String word) {
+    CrawlValues own = home.values().with("Idempotency-Key", UUID.randomUUID().toString());
+    return asked.query().contains(name)
+        ? asked.with(own.with(name, word))
+        : asked.with(own, own.with(name, word), Set.of(name));
+  }
+
+  private boolean takes(CrawlEndpoint asked, String name) {
+    return asked.query().contains(name)
+        || asked.sends().body(home.values().with(name, SENTINEL), Set.of(name)).contains(SENTINEL);
+  }
+
+  /** A framework id is foreign only if the caller's own framework does not have it too. */
+  private boolean isForeign(String name, TenantTestData other) {
+    String word = other.values().byName().getOrDefault(name, "");
+    return switch (CrawlParameterKind.of(name)) {
+      case COMMON -> false;
+      case OWN, PERSON -> !word.isEmpty() && !word.equals(home.values().byName().get(name));
+      case OF_FRAMEWORK -> !word.isEmpty() && !ours.computeIfAbsent(word, this::isOurs);
+    };
+  }
+
+  private boolean isOurs(String word) {
+    return Pattern.compile("\\b" + Pattern.quote(word) + "\\b")
+        .matcher(home.values().of("", "yaml"))
+        .find();
+  }
+
+  private static boolean isRecord(String name) {
+    return CrawlParameterKind.of(name) == CrawlParameterKind.OWN && !name.equals("partnership");
+  }
+
+  private void note(Set<String> names, TenantTestData other) {
+    Set<String> foreignNames = new HashSet<>(names);
+    foreignNames.removeIf(n -> !isForeign(n, other));
+    foreignNames.forEach(n -> foreign.add(other.values().byName().get(n)));
+  }
+}

@@ -1,0 +1,422 @@
+package org.candour.deploy.crawl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.deploy.crawl.OwnTenantCrawl.Tenant;
+import org.candour.deploy.launch.DemoSignInClient;
+import org.candour.deploy.launch.RunningService;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * Verifies tenant isolation by calling every OpenAPI operation and page route with another
+ * partnership's data, as every kind of user. Endpoints are discovered from the running service and
+ * the controller classes, so new ones are crawled automatically, and one that cannot be filled
+ * fails the test.
+ */
+@DisplayName("Of another partnership")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class IsolationIT {
+  /** Selects which other cases are also requested. */
+  private static final long SEED = 20_260_114;
+
+  /** How much is crawled, set by {@code -Dcandour.walk}. Every depth requests every route. */
+  private enum Depth {
+    /** {@code deploy/test}: Dudley's business unit and a visitor ask for MK Together's records. */
+    ONCE,
+    /** {@code deploy/test whole}: both directions, and other roles take a third of the routes. */
+    BOTH,
+    /** Every role requests every route in both directions. */
+    WHOLE
+  }
+
+  private static final Depth DEPTH =
+      Depth.valueOf(System.getProperty("candour.walk", "once").toUpperCase(Locale.ROOT));
+  private static final boolean WHOLE = DEPTH == Depth.WHOLE;
+
+  private RunningService service;
+  private DemoSignInClient door;
+  private TenantTestData miltonKeynes;
+  private TenantTestData dudley;
+  private List<CrawlEndpoint> inMiltonKeynes;
+  private List<CrawlEndpoint> inDudley;
+  private Set<String> logged;
+  private final Map<String, String> keys = new HashMap<>();
+  private final Map<String, String> foundNowhere = new TreeMap<>();
+  final CrawlFindings filling = new CrawlFindings();
+  private final Map<String, CrawlFindings> walked = new HashMap<>();
+  private final Set<String> keptBefore = new TreeSet<>();
+  private final Set<String> keptAfter = new TreeSet<>();
+  private final SharedCookieJar browser = new SharedCookieJar();
+  private final Map<String, CrawlUser> signedIn = new HashMap<>();
+  private final Map<String, CrawlUser> tooLate = new HashMap<>();
+
+  /** The crawl changes policies, people and calendars, so it does not share a service. */
+  @BeforeAll
+  void make_something_of_everything_in_both() throws Exception {
+    service = RunningService.start();
+    logged = service.log().lines().collect(Collectors.toCollection(HashSet::new));
+    createTestData(service.baseUrl());
+  }
+
+  @AfterAll
+  void stop_the_service() {
+    service.close();
+  }
+
+  void createTestData(URI address) throws Exception {
+    HttpClient http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .build();
+    door = DemoSignInClient.of(http, address);
+    miltonKeynes = made("mk-together");
+    dudley = made("dudley");
+    Tenant spareKent =
+        tenant(
+            made("kent"),
+            union(miltonKeynes, dudley),
+            signIn("the scrutineer", "kent", "imran-qureshi"),
+            signIn("a nurse", "kent", "rachel-tan"));
+    CrawlUser[] inMk = {
+      signIn("the scrutineer", "mk-together", "imran-qureshi"),
+      signIn("who answers for an agency", "mk-together", "tom-ferris")
+    };
+    Tenant spareMk = tenant(made("mk-together"), dudley.marks(), inMk);
+    inDudley = fill(tenant(dudley, miltonKeynes.marks(), operator()), spareMk, spareKent);
+    if (DEPTH != Depth.ONCE) {
+      Tenant spareDudley = tenant(made("dudley"), miltonKeynes.marks());
+      inMiltonKeynes =
+          fill(
+              tenant(miltonKeynes, dudley.marks(), operator()),
+              tenant(made("mk-together"), dudley.marks(), inMk),
+              spareDudley,
+              spareKent);
+    }
+  }
+
+  private static Tenant tenant(TenantTestData records, Set<String> foreign, CrawlUser... others) {
+    return new Tenant(
+        records,
+        Stream.concat(Stream.of(records.unit()), Stream.of(others)).toList(),
+        minus(foreign, records.marks()));
+  }
+
+  private List<CrawlEndpoint> fill(Tenant home, Tenant... fallbacks) {
+    String partnership = home.records().partnership();
+    OwnTenantCrawl each =
+        new OwnTenantCrawl(
+            operations(), new PageRouteMatcher(PageRouteScanner.ofPages()), filling, keys);
+    TenantTestData forApi = made(partnership);
+    TenantTestData forPages = made(partnership);
+    List<CrawlEndpoint> routes = each.fill(home, forApi, forPages, List.of(fallbacks));
+    foundNowhere.putAll(each.foundNowhere());
+    return routes;
+  }
+
+  private TenantTestData made(String partnership) {
+    TenantTestData.SetupScript story = CrawlSetupScripts.of(partnership);
+    Map<String, CrawlUser> asking = new LinkedHashMap<>();
+    for (String person : story.asking()) {
+      DemoSignInClient.Person otherPerson = new DemoSignInClient.Person(partnership, person);
+      asking.put(person, CrawlUser.apiOnly(door, browser, "who asks", otherPerson));
+    }
+    CrawlUser late =
+        tooLate.computeIfAbsent(
+            partnership,
+            otherPartnership ->
+                CrawlUser.withExpiredSession(
+                    door, browser, new DemoSignInClient.Person(otherPartnership, story.unit())));
+    CrawlUser unit = signIn("the business unit", partnership, story.unit());
+    Optional<CrawlUser> scrutineer =
+        Optional.of(story.scrutineer())
+            .filter(person -> !person.isEmpty())
+            .map(person -> new DemoSignInClient.Person(partnership, person))
+            .map(person -> CrawlUser.apiOnly(door, browser, "the scrutineer", person));
+    return TenantTestData.create(
+            new CaseParticipantsSetup.Cast(unit, asking, late, scrutineer), story)
+        .withCurrentEtags()
+        .openedBy(operator());
+  }
+
+  /** Returns the operator, who has no role in any partnership. */
+  private CrawlUser operator() {
+    return signIn("an operator of the service", "service", "robin-ellis");
+  }
+
+  private List<CrawlEndpoint> operations() {
+    CrawlResponse description =
+        CrawlUser.notSignedIn(door, browser)
+            .send(new CrawlRequest("", "GET", "/api/openapi", "", "", Map.of()));
+    return OpenApiEndpointReader.of(description.body()).operations();
+  }
+
+  private static Set<String> minus(TenantTestData whole, TenantTestData without) {
+    return minus(whole.marks(), without.marks());
+  }
+
+  private static Set<String> minus(Set<String> source, Set<String> excluded) {
+    Set<String> rest = new TreeSet<>(source);
+    rest.removeAll(excluded);
+    return rest;
+  }
+
+  private static Set<String> union(TenantTestData tenantTestData, TenantTestData other) {
+    Set<String> marks = new TreeSet<>(tenantTestData.marks());
+    marks.addAll(other.marks());
+    return marks;
+  }
+
+  @Test
+  void every_endpoint_can_be_called_with_the_tenants_own_data() {
+    assertEquals("", filling.report());
+    assertEquals(Map.of(), foundNowhere, "is found with what is one's own");
+    assertTrue(inDudley.size() > 60, () -> inDudley.size() + " are few");
+  }
+
+  @Test
+  void nothing_is_found_and_nothing_is_disclosed() {
+    assertThat(crawl()).extracting(CrawlFindings::report).containsOnly("");
+  }
+
+  @Test
+  void no_marker_word_of_any_tenant_reaches_the_log() {
+    crawl();
+    Set<String> marks = union(miltonKeynes, dudley);
+    assertEquals(
+        List.of(),
+        service
+            .log()
+            .lines()
+            .filter(line -> !logged.contains(line) && marks.stream().anyMatch(line::contains))
+            .toList());
+  }
+
+  /**
+   * An erasure removes saved forms only in its own partnership, and the crawl erases only in its
+   * own.
+   */
+  @Test
+  void a_saved_form_is_still_there_for_its_author() {
+    crawl();
+    assertEquals(
+        Set.of(),
+        keptBefore.stream().filter(k -> !keptAfter.contains(k)).collect(Collectors.toSet()));
+    assertFalse(keptBefore.isEmpty(), "nothing was kept anywhere");
+  }
+
+  private static boolean hasSavedForm(TenantTestData tenantTestData) {
+    CrawlResponse kept =
+        tenantTestData.unit().send(new CrawlRequest("kept", "GET", "/kept", "", "", Map.of()));
+    return kept.contains(tenantTestData.values().of("", "kept"));
+  }
+
+  @Test
+  void adding_a_person_by_their_subject_id_there_copies_none_of_their_data() {
+    crawl(); // crawl first: the crawls search for that word, which exists here afterwards
+    String dudleySubject = dudley.values().of("", "who");
+    Set<String> hidden = minus(dudley.marks(), miltonKeynes.marks());
+    hidden.removeIf(dudleySubject::contains);
+    CrawlFindings told = new CrawlFindings();
+    CrawlRequest named =
+        asked("{\"do\":\"name-person\",\"person\":\"" + dudleySubject + "\",\"name\":\"A name\"}");
+    CrawlRequest page =
+        new CrawlRequest(
+            "person", "GET", "/p/mk-together/people/person?who=" + dudleySubject, "", "", Map.of());
+    CrawlResponse here = told.send(miltonKeynes.unit(), named, hidden);
+    assertEquals(200, here.status(), here::toString);
+    CrawlResponse shown = told.send(miltonKeynes.unit(), page, hidden);
+    assertEquals(200, shown.status(), shown::toString);
+    assertEquals("", told.report());
+    JsonNode dudleyPeople = TenantTestData.get(dudley.unit(), "/api/partnerships/dudley/people");
+    assertTrue(
+        dudleyPeople.findValuesAsText("name").contains(dudley.values().of("", "name")),
+        "there they go by their own name");
+  }
+
+  private static CrawlRequest asked(String entry) {
+    return new CrawlRequest(
+        "recordOnPeople",
+        "POST",
+        "/api/partnerships/mk-together/people/entries",
+        "application/json",
+        entry,
+        Map.of());
+  }
+
+  @Test
+  void an_idempotency_key_does_not_replay_a_response_from_there() {
+    String key = UUID.randomUUID().toString();
+    String body = CrawlSetupScripts.dudley().refer().replace("MARK", "words").replace('\'', '"');
+    CrawlRequest crawlRequest =
+        new CrawlRequest(
+            "refer",
+            "POST",
+            "/api/partnerships/dudley/cases",
+            "application/json",
+            body,
+            Map.of("Idempotency-Key", key));
+    CrawlResponse first = dudley.unit().send(crawlRequest);
+    assertEquals(201, first.status(), first::toString);
+    CrawlResponse again = dudley.unit().send(crawlRequest);
+    assertEquals(first.normalised(), again.normalised(), "the key does what it is for");
+    CrawlResponse refused = miltonKeynes.unit().send(crawlRequest);
+    assertEquals(404, refused.status(), refused::toString);
+    String ours =
+        CrawlSetupScripts.miltonKeynes().refer().replace("MARK", "words").replace('\'', '"');
+    CrawlResponse own =
+        miltonKeynes
+            .unit()
+            .send(
+                new CrawlRequest(
+                    "refer",
+                    "POST",
+                    "/api/partnerships/mk-together/cases",
+                    "application/json",
+                    ours,
+                    Map.of("Idempotency-Key", key)));
+    assertEquals(201, own.status(), own::toString);
+    assertFalse(own.contains("DU-2"), own::toString);
+  }
+
+  /** Crawls once for all the tests. */
+  private List<CrawlFindings> crawl() {
+    return DEPTH == Depth.ONCE ? List.of(fromDudley()) : List.of(fromMiltonKeynes(), fromDudley());
+  }
+
+  synchronized CrawlFindings fromMiltonKeynes() {
+    return walked.computeIfAbsent(
+        "mk-together",
+        partnership ->
+            walk(
+                miltonKeynes,
+                dudley,
+                inMiltonKeynes,
+                people(
+                    List.of(
+                        miltonKeynes.unit(),
+                        signIn("of an agency", "mk-together", "karen-shaw"),
+                        signIn("the scrutineer", "mk-together", "imran-qureshi"),
+                        CrawlUser.notSignedIn(door, browser)),
+                    () ->
+                        List.of(
+                            signIn("a panel member", "mk-together", "susan-bright"),
+                            signIn("who holds nothing in either", "stockport", "fiona-grant"),
+                            operator()))));
+  }
+
+  synchronized CrawlFindings fromDudley() {
+    return walked.computeIfAbsent(
+        "dudley",
+        partnership ->
+            walk(
+                dudley,
+                miltonKeynes,
+                inDudley,
+                people(
+                    List.of(dudley.unit(), CrawlUser.notSignedIn(door, browser)),
+                    () ->
+                        List.of(
+                            signIn("a panel member", "dudley", "marie-lennox"),
+                            signIn("a deputy", "dudley", "neil-carver")))));
+  }
+
+  private static List<CrawlUser> people(
+      List<CrawlUser> crawlUsers, Supplier<List<CrawlUser>> others) {
+    return WHOLE ? Stream.concat(crawlUsers.stream(), others.get().stream()).toList() : crawlUsers;
+  }
+
+  /** Signs the user in twice, so that there is a second session to list and end. */
+  private CrawlUser signIn(String role, String partnership, String person) {
+    DemoSignInClient.Person otherPerson = new DemoSignInClient.Person(partnership, person);
+    return signedIn.computeIfAbsent(
+        partnership + "/" + person,
+        k ->
+            Stream.of("elsewhere", role)
+                .map(where -> CrawlUser.signedIn(door, browser, where, otherPerson))
+                .reduce((first, second) -> second)
+                .orElseThrow());
+  }
+
+  /** Returns one of three shares that together cover all endpoints. */
+  private static List<CrawlEndpoint> part(List<CrawlEndpoint> everything, int which) {
+    return WHOLE
+        ? everything
+        : IntStream.range(0, everything.size())
+            .filter(i -> i % 3 == which % 3)
+            .mapToObj(everything::get)
+            .toList();
+  }
+
+  private CrawlFindings walk(
+      TenantTestData home,
+      TenantTestData other,
+      List<CrawlEndpoint> everything,
+      List<CrawlUser> people) {
+    CrawlFindings findings = new CrawlFindings();
+    if (hasSavedForm(other)) {
+      keptBefore.add(other.partnership());
+    }
+    long begin = System.nanoTime();
+    Set<String> foreign = minus(other, home);
+    CrossTenantCrawl walk = new CrossTenantCrawl(home, foreign, findings, DEPTH != Depth.ONCE);
+    List<TenantTestData> tenantTestDatas =
+        WHOLE ? List.of(other, other.another(new Random(SEED))) : List.of(other);
+    people.parallelStream()
+        .forEach(
+            who -> {
+              if (who.equals(home.unit())) {
+                walk.crawlAs(who, everything, tenantTestDatas);
+              } else if (DEPTH == Depth.ONCE) {
+                walk.atForeignUrls(who, part(everything, 0), other);
+              } else {
+                walk.crawlAs(who, part(everything, people.indexOf(who)), List.of(other));
+              }
+            });
+    if (hasSavedForm(other)) {
+      keptAfter.add(other.partnership());
+    }
+    long operations = everything.stream().filter(a -> a.template().startsWith("/api/")).count();
+    System.out.println(
+        String.format(
+            Locale.UK,
+            "Isolation, %s asked for what is of %s: %d forms of operations and %d routes, %d"
+                + " people, %d foreign words, %,d requests in %.0f s, %d leaks",
+            home.partnership(),
+            other.partnership(),
+            operations,
+            everything.size() - operations,
+            people.size(),
+            walk.foreignWords(),
+            findings.requests(),
+            (System.nanoTime() - begin) / 1e9,
+            findings.count()));
+    return findings;
+  }
+}

@@ -1,0 +1,289 @@
+package org.candour.deploy.crawl;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Requests every route with a partnership's own records. That proves that the crawl's requests are
+ * valid apart from the tenant they name. A route that cannot be filled is a finding, and so is one
+ * that answers in no partnership: a single partnership may lack what a route is about, such as a
+ * duty that is owed in every case.
+ */
+final class OwnTenantCrawl {
+  private static final Set<Integer> OF_INTERFACE = Set.of(200, 201, 202, 403, 409, 422);
+  private static final Set<Integer> OF_PAGES = Set.of(200, 303, 409, 422);
+
+  /**
+   * Records of one partnership and the users who request them.
+   *
+   * @param people tried in order, until the route answers one of them
+   * @param hidden what no response may contain
+   */
+  record Tenant(TenantTestData records, List<CrawlUser> people, Set<String> hidden) {
+    Tenant with(TenantTestData others) {
+      return new Tenant(others, people, hidden);
+    }
+  }
+
+  private final List<CrawlEndpoint> operations;
+  private final PageRouteMatcher routes;
+  private final CrawlFindings findings;
+  private final Map<String, String> keys;
+  private final Map<String, String> notFound = new TreeMap<>();
+  private final Set<String> found = new TreeSet<>();
+
+  /** By route, the query parameters that pages use in their links to it. */
+  private final Map<String, Set<String>> linked = new TreeMap<>();
+
+  private final List<ScrapedForm> homeForms = new ArrayList<>();
+  private final List<ScrapedForm> otherForms = new ArrayList<>();
+
+  /**
+   * For one home partnership.
+   *
+   * @param keys an idempotency key for each route, the same in every partnership
+   */
+  OwnTenantCrawl(
+      List<CrawlEndpoint> operations,
+      PageRouteMatcher routes,
+      CrawlFindings findings,
+      Map<String, String> keys) {
+    this.operations = operations;
+    this.routes = routes;
+    this.findings = findings;
+    this.keys = keys;
+  }
+
+  /**
+   * Requests every route, and returns the routes with the forms that their pages show.
+   *
+   * @param home the records that the returned forms are about; changed only as a last resort
+   * @param forApi more records of that partnership, which API operations may change
+   * @param forPages the same for forms
+   * @param fallbacks other partnerships, for the routes that the home partnership has no use for
+   */
+  List<CrawlEndpoint> fill(
+      Tenant home, TenantTestData forApi, TenantTestData forPages, List<Tenant> fallbacks) {
+    readPages(home);
+    fallbacks.forEach(this::readMissingForms);
+    List<CrawlEndpoint> filled = new ArrayList<>();
+    TenantTestData current = forApi.withCurrentEtags();
+    for (CrawlEndpoint route : everything()) {
+      try {
+        CrawlEndpoint asked = posted(route);
+        current = asked.headers().contains("If-Match") ? current.withCurrentEtags() : current;
+        ask(home.with(isPage(asked) ? forPages : current), asked);
+        fallbacks.forEach(fallback -> ask(fallback, asked));
+        ask(home, asked); // a form may name a part of the very record that it was shown for
+        filled.add(asked);
+      } catch (CrawlValues.MissingValueException none) {
+        cannotBeFilled(none, home, route);
+      }
+    }
+    return filled;
+  }
+
+  /**
+   * A chronology exists only if a policy asks agencies for one, and none in the crawl does. Its
+   * endpoints are therefore called only with foreign data, using the form of the return it belongs
+   * to.
+   */
+  private static boolean isChronology(String what) {
+    return what.contains("/chronology");
+  }
+
+  private static boolean isReturn(CrawlEndpoint asked) {
+    return asked.template().contains("/return");
+  }
+
+  private List<CrawlEndpoint> everything() {
+    List<CrawlEndpoint> all = new ArrayList<>(operations);
+    routes.all().forEach(route -> all.add(withLinks(route)));
+    // request the minutes as submitted, before anything changes them or their meeting
+    all.sort(Comparator.comparing(asked -> !isOfSentMinutes(asked)));
+    // once the first user has joined a partnership, the operator can no longer renew its link
+    all.sort(Comparator.comparing(asked -> asked.template().matches("(/api)?/join.*")));
+    // closing a case as opened by mistake leaves nothing to request, so it comes last
+    all.sort(Comparator.comparing(asked -> asked.what().equals("recordOnCase set-aside")));
+    return all;
+  }
+
+  private static boolean isOfSentMinutes(CrawlEndpoint asked) {
+    return asked.what().equals("recordOnMinutes write-minutes")
+        || asked.template().endsWith("/minutes/versions/{version}/erase");
+  }
+
+  private CrawlEndpoint withLinks(CrawlEndpoint route) {
+    Set<String> names = new TreeSet<>(route.query());
+    names.addAll(linked.getOrDefault(route.what(), Set.of()));
+    return new CrawlEndpoint(
+        route.what(),
+        route.method(),
+        route.template(),
+        List.copyOf(names),
+        route.headers(),
+        route.sends(),
+        route.open());
+  }
+
+  private void ask(Tenant tenant, CrawlEndpoint asked) {
+    boolean signsInOrOut = asked.open() && !asked.method().equals("GET");
+    if (!signsInOrOut && !found.contains(asked.what())) {
+      String key = keys.computeIfAbsent(asked.what(), route -> UUID.randomUUID().toString());
+      send(tenant, asked, asked.with(tenant.records().values().with("Idempotency-Key", key)));
+    }
+  }
+
+  /** The response to the first user for whom the route exists. */
+  private Optional<CrawlResponse> send(Tenant tenant, CrawlEndpoint asked, CrawlRequest ask) {
+    for (CrawlUser who : tenant.people()) {
+      // a public route holds nothing of a partnership, and need not exist in the demo
+      CrawlResponse answer = findings.send(who, ask, asked.open() ? Set.of() : tenant.hidden());
+      if (asked.open() || (isPage(asked) ? OF_PAGES : OF_INTERFACE).contains(answer.status())) {
+        found.add(asked.what());
+        return Optional.of(answer);
+      }
+      notFound.put(asked.what(), ask + "\n  " + answer);
+    }
+    return Optional.empty();
+  }
+
+  /** Reads every page, and again those to which other pages link with more parameters. */
+  private void readPages(Tenant home) {
+    Set<CrawlEndpoint> seen = new HashSet<>();
+    List<CrawlEndpoint> next = pages();
+    while (!next.isEmpty()) {
+      next.forEach(page -> homeForms.addAll(forms(home, page)));
+      seen.addAll(next);
+      next = pages().stream().filter(page -> !seen.contains(page)).toList();
+    }
+  }
+
+  /** Looks for each form that is still missing on the pages at and above the URL it posts to. */
+  private void readMissingForms(Tenant fallback) {
+    for (CrawlUser who : fallback.people()) {
+      Tenant alone = new Tenant(fallback.records(), List.of(who), fallback.hidden());
+      List<String> missing =
+          routes.all().stream()
+              .filter(route -> takesForm(route) && form(route).isEmpty())
+              .map(CrawlEndpoint::template)
+              .toList();
+      pages().stream()
+          .filter(page -> missing.stream().anyMatch(post -> post.startsWith(page.template())))
+          .forEach(page -> otherForms.addAll(forms(alone, page)));
+    }
+  }
+
+  private List<CrawlEndpoint> pages() {
+    return routes.all().stream()
+        .filter(r -> r.method().equals("GET"))
+        .map(this::withLinks)
+        .toList();
+  }
+
+  private List<ScrapedForm> forms(Tenant tenant, CrawlEndpoint page) {
+    try {
+      CrawlValues own = tenant.records().values();
+      CrawlRequest ask = page.with(own);
+      String shown = send(tenant, page, ask).map(CrawlResponse::body).orElse("");
+      String address = ask.path().replaceFirst("[?].*", "");
+      ScrapedForm.queryParameters(shown, address).forEach(this::link);
+      return ScrapedForm.on(shown, address, own);
+    } catch (CrawlValues.MissingValueException none) {
+      cannotBeFilled(none, tenant, page);
+      return List.of();
+    }
+  }
+
+  private void cannotBeFilled(
+      CrawlValues.MissingValueException none, Tenant tenant, CrawlEndpoint route) {
+    findings.add(
+        "CANNOT BE FILLED: " + none.getMessage(), tenant.people().get(0), nothing(route), "");
+  }
+
+  private void link(String path, Set<String> names) {
+    routes
+        .of("GET", path)
+        .ifPresent(r -> linked.computeIfAbsent(r.what(), w -> new TreeSet<>()).addAll(names));
+  }
+
+  private static boolean takesForm(CrawlEndpoint asked) {
+    return isPage(asked) && !asked.method().equals("GET") && !asked.open();
+  }
+
+  private Optional<ScrapedForm> form(CrawlEndpoint asked) {
+    if (asked.template().endsWith("/subject-access/bundle")) {
+      return homeForms.stream()
+          .filter(form -> form.action().endsWith("/subject-access"))
+          .findFirst()
+          .map(OwnTenantCrawl::lastStepOf);
+    }
+    return Stream.of(homeForms, otherForms)
+        .flatMap(
+            forms ->
+                forms.stream()
+                    .filter(form -> isFor(asked, form))
+                    .sorted(Comparator.comparing(ScrapedForm::relevance).reversed()))
+        .findFirst();
+  }
+
+  /** The form that downloads a bundle is shown only after three others have been sent. */
+  private static ScrapedForm lastStepOf(ScrapedForm search) {
+    List<Map.Entry<String, String>> fields = new ArrayList<>(search.fields());
+    fields.removeIf(field -> field.getKey().startsWith("born"));
+    fields.add(Map.entry("include:" + search.from().of("", "id"), "whole"));
+    fields.add(Map.entry("copy", "full"));
+    return new ScrapedForm(search.action() + "/bundle", fields, search.from(), false);
+  }
+
+  /** Pairs a POST route with the page form that submits to it. */
+  private CrawlEndpoint posted(CrawlEndpoint asked) {
+    if (!takesForm(asked)) {
+      return asked;
+    }
+    Optional<ScrapedForm> form = form(asked);
+    return new CrawlEndpoint(
+        asked.what(),
+        asked.method(),
+        asked.template(),
+        asked.query(),
+        asked.headers(),
+        form.orElseThrow(
+            () ->
+                new CrawlValues.MissingValueException(
+                    asked.what(), "its form, which no page shows")),
+        asked.open());
+  }
+
+  private boolean isFor(CrawlEndpoint asked, ScrapedForm form) {
+    Optional<CrawlEndpoint> route = routes.of("POST", form.action());
+    return isChronology(asked.what())
+        ? route.filter(OwnTenantCrawl::isReturn).isPresent()
+        : route.equals(Optional.of(asked));
+  }
+
+  /** Returns the endpoints that were found in no partnership, with their responses. */
+  Map<String, String> foundNowhere() {
+    Map<String, String> nowhere = new TreeMap<>(notFound);
+    nowhere.keySet().removeAll(found);
+    nowhere.keySet().removeIf(OwnTenantCrawl::isChronology);
+    return nowhere;
+  }
+
+  private static boolean isPage(CrawlEndpoint asked) {
+    return !asked.template().startsWith("/api/");
+  }
+
+  private static CrawlRequest nothing(CrawlEndpoint asked) {
+    return new CrawlRequest(asked.what(), asked.method(), asked.template(), "", "", Map.of());
+  }
+}

@@ -1,0 +1,606 @@
+package org.candour.deploy.crawl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.candour.config.BundledFrameworks;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/**
+ * One partnership's test data for the crawl: a case and a meeting with it on the agenda, created
+ * through the REST API, and their ids. Its texts contain unique marker words.
+ *
+ * @param unit a member of the partnership's business unit
+ */
+record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Set<String> marks) {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  static final ZoneId LONDON = ZoneId.of("Europe/London");
+
+  /**
+   * The script that creates one record of every kind.
+   *
+   * @param refer the body of the referral, with MARK in its texts
+   * @param entries the bodies of entries on the case
+   * @param decision the step that goes to a meeting, and one of its options
+   * @param arrival the body of an arrival at the meeting
+   * @param fact a further fact to record, such as {@code died=false}
+   * @param unit a member of the business unit
+   * @param scrutineer the scrutineer, if any
+   * @param asking two people without access to the case, or none
+   * @param agency the agency for which a person is appointed
+   * @param declares the declarations required before a case is shown, if any
+   */
+  record SetupScript(
+      String partnership,
+      String refer,
+      List<String> entries,
+      String body,
+      String decision,
+      String option,
+      String arrival,
+      String fact,
+      String unit,
+      String scrutineer,
+      List<String> asking,
+      String agency,
+      String declares) {}
+
+  static TenantTestData create(CaseParticipantsSetup.Cast cast, SetupScript story) {
+    CrawlUser unit = cast.unit();
+    String mark = newMarker();
+    String base = "/api/partnerships/" + story.partnership();
+    String aCase =
+        base
+            + "/cases/"
+            + post(unit, base + "/cases", story.refer().replace("MARK", mark))
+                .path("reference")
+                .asText();
+    for (String entry : story.entries()) {
+      post(unit, aCase + "/entries", entry.replace("MARK", mark));
+    }
+    anAction(unit, aCase, story.agency(), mark);
+    String bodies = base + "/bodies/" + story.body() + "/meetings";
+    // starts now, because arrivals cannot be recorded before the day of a meeting
+    Instant starts = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    String meeting =
+        bodies
+            + "/"
+            + post(unit, bodies, "{'startsAt': '" + starts + "', 'mode': 'remote'}")
+                .path("meeting")
+                .asText();
+    post(
+        unit,
+        meeting + "/entries",
+        "{'do': 'list-item', 'reference': '"
+            + last(aCase)
+            + "', 'review': 'review-1', 'step': '"
+            + story.decision()
+            + "', 'why': 'There is no earlier day.'}");
+    post(unit, meeting + "/entries", story.arrival());
+    Map<String, String> all = values(unit, story, aCase, meeting);
+    all.put("mark", mark);
+    all.put("names", mark); // of a subject access request
+    all.put("id", "case:" + last(aCase));
+    all.put("progress", "false");
+    all.put("redact", "Sam Reed");
+    all.put("items", "no-such-item"); // to erase
+    all.put("declarations", story.declares().isEmpty() ? none() : story.declares());
+    all.putAll(
+        new CaseParticipantsSetup(cast, base, last(aCase), mark)
+            .create(story.agency(), meeting, all.getOrDefault("item", "")));
+    return new TenantTestData(unit, story.partnership(), new CrawlValues(all), Set.of())
+        .marked(mark, last(aCase), get(unit, meeting).path("maySit"));
+  }
+
+  /** Returns an id that does not exist, for things that a framework need not have. */
+  private static String none() {
+    return "none-" + newMarker().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns a unique marker word made of letters only. */
+  private static String newMarker() {
+    StringBuilder word = new StringBuilder("Quill");
+    UUID.randomUUID()
+        .toString()
+        .chars()
+        .filter(Character::isLetterOrDigit)
+        .limit(14)
+        .forEach(c -> word.append((char) ('a' + c % 20)));
+    return word.toString();
+  }
+
+  private static int newest(SetupScript story) {
+    return BundledFrameworks.newestVersion(new PartnershipId(story.partnership()));
+  }
+
+  private TenantTestData marked(String mark, String reference, JsonNode people) {
+    Set<String> all = new TreeSet<>(Set.of(mark, mark.toLowerCase(Locale.ROOT), reference));
+    for (String id : List.of("meeting", "item", "appointment", "kept")) {
+      all.add(values.of("", id));
+    }
+    for (JsonNode person : people) {
+      all.add(person.path("name").asText());
+      all.add(person.path("person").asText());
+    }
+    return new TenantTestData(unit, partnership, values, all);
+  }
+
+  private static Map<String, String> values(
+      CrawlUser unit, SetupScript story, String aCase, String meeting) {
+    String base = "/api/partnerships/" + story.partnership();
+    JsonNode file = get(unit, aCase);
+    JsonNode review = file.path("reviews").path(0);
+    JsonNode seen = get(unit, meeting);
+    JsonNode arrival = last(seen.path("history"), "arrived");
+    Map<String, String> all = new HashMap<>();
+    aDuty(unit, base, all);
+    aDecision(unit, base, all);
+    aDraft(unit, base, all);
+    aSandbox(unit, base, all);
+    anAddress(unit, story, base, all);
+    webhooks(unit, base, all);
+    offer(file.at("/itself/next")).ifPresent(o -> all.put("duties/{step}:step", o));
+    all.put("partnership", story.partnership());
+    all.put("reference", file.path("reference").asText());
+    all.put("cases", file.path("reference").asText());
+    all.put("review", review.path("review").asText());
+    all.put("paper", file.at("/papers/0/paper").asText(none()));
+    all.put("type", review.at("/type/id").asText());
+    all.put("step", offer(review.path("next")).orElseThrow());
+    all.put("act", "do");
+    all.put("plan-meeting:step", story.decision());
+    all.put("list-item:step", story.decision());
+    all.put("rule", review.at("/steps/0/rule/id").asText());
+    all.put("agency", review.path("agency").asText());
+    all.put("agencies", review.path("agency").asText());
+    all.put("body", story.body());
+    all.put("meeting", last(meeting));
+    all.put("item", seen.at("/items/0/item").asText());
+    all.put("file", attached(unit, aCase).path("file").asText());
+    JsonNode ofMeeting = attached(unit, meeting);
+    for (String where : List.of("getFileOfMeeting", "{meeting}/files")) {
+      all.put(where + ":file", ofMeeting.path("file").asText());
+    }
+    all.put("{meeting}/files/erase:place", ofMeeting.path("place").asText());
+    all.put("replaces", "1");
+    all.put("number", "1");
+    packed(unit, aCase + "/reviews/" + all.get("review") + "/packs");
+    packed(unit, meeting + "/packs");
+    all.put("keepNoteOnPack:part", "1");
+    attached(unit, aCase); // so that a supplementary pack can be made
+    attached(unit, meeting);
+    minutes(unit, meeting, all);
+    aReturn(review, all);
+    all.put("action", "action-1");
+    all.put("number", "1");
+    all.put("recommendation", "recommendation-1");
+    all.put("by", "2099-01-01");
+    all.put("listActions:which", "open");
+    all.put("{partnership}/actions:which", "");
+    all.put(
+        "{partnership}/actions:agency", story.agency()); // the agency that owns the existing action
+    all.put("actions", "action-1");
+    all.put("option", story.option());
+    all.put("outcome", "agrees");
+    all.put("person", arrival.at("/what/person").asText());
+    for (String name : List.of("manager", "chair", "deputy", "expected")) {
+      all.put(name, arrival.at("/what/person").asText());
+    }
+    all.put("seat", seen.at("/seats/0/id").asText());
+    all.put("place", "2"); // the referral, which follows the opening of the case
+    all.put("arrivals:place", arrival.path("place").asText());
+    all.put("correct-attendance:place", arrival.path("place").asText());
+    all.put("version", Integer.toString(newest(story)));
+    all.put("versions/compare:from", Integer.toString(newest(story)));
+    all.put("problem", "refused");
+    all.put("rung", "1");
+    all.put("text", file.path("reference").asText());
+    all.put("field", "happened");
+    all.put("page", "1");
+    all.put("mine", "true");
+    all.put("capped", "true");
+    all.put("whose", "mine");
+    all.put("done", "recorded");
+    all.put("basis", "act");
+    all.put("to", "/p/" + story.partnership() + "/work");
+    all.put("knownAt", Instant.now().toString());
+    all.put("mode", "remote");
+    all.put("reason", "A few words.");
+    for (String day : new String[] {"startsAt", "on", "until", "happened"}) {
+      all.put(day, "2026-11-16");
+    }
+    all.put("record-facts:facts", story.fact());
+    all.put("correct:field", "withdrawn"); // takes no value, and is refused for a referral
+    all.put("received", "");
+    all.put("stage", "");
+    all.put("ended", "");
+    all.put("asked", "yes");
+    all.put("show", "");
+    all.put("case", file.path("reference").asText());
+    all.put("letter", "referrer");
+    post(unit, aCase + "/notes", "{'note': 'note-1', 'text': 'For me.', 'by': '2099-01-01'}");
+    all.put("note", "note-1");
+    all.put("getDeadlinesSheet:due", "all");
+    all.put("getActionsSheet:which", "open");
+    all.put("getFiguresSheet:to", "2026-12-31");
+    all.put("which", "0123456789abcdef"); // matches no session, so the crawl signs no user out
+    all.put("later", "yes");
+    all.put("only", "here");
+    all.put("getCaseParts:only", "facts,steps,next,obligations,meetings,papers,names");
+    all.put("form", "kept");
+    all.put("appoint:kind", "agency");
+    all.put("give-access:until", LocalDate.now(LONDON).plusDays(9).toString());
+    all.put("day", LocalDate.now(LONDON).toString());
+    all.put("on-day", "2");
+    all.put("on-month", "2");
+    all.put("on-year", "2026");
+    all.put("after", "0");
+    all.put("from", "2026-01-01");
+    all.put("compare:to", "2026-12-31");
+    all.put("listReviews:to", "2026-12-31");
+    all.put("drawSample:to", "2026-12-31");
+    all.put("size", "1");
+    all.put("seed", "walked");
+    all.put("concept", "rapid review");
+    all.put("yaml", get(unit, base + "/frameworks/" + newest(story)).path("text").asText());
+    all.put("Idempotency-Key", UUID.randomUUID().toString());
+    return all;
+  }
+
+  /** Adds a partnership opened by an operator, and the invitation link of its first user. */
+  TenantTestData openedBy(CrawlUser operator) {
+    Map<String, String> all = new HashMap<>(values.byName());
+    all.put("region", "england-and-wales");
+    all.put("template", "children");
+    all.put("post", "business-manager");
+    JsonNode made =
+        post(
+            operator,
+            "/api/operator/partnerships",
+            "{'name': 'Walked "
+                + UUID.randomUUID()
+                + "', 'region': 'england-and-wales', 'template': 'children', 'person': 'Jo',"
+                + " 'agency': 'council', 'post': 'business-manager'}");
+    all.put("opened", made.path("partnership").asText());
+    all.put("secret", last(made.path("link").asText()));
+    all.put("link", made.path("link").asText());
+    return new TenantTestData(unit, partnership, new CrawlValues(all), marks);
+  }
+
+  /** Replaces the case with another of the partnership's cases, chosen at random. */
+  TenantTestData another(Random random) {
+    String cases = "/api/partnerships/" + partnership + "/cases";
+    List<String> references = new ArrayList<>();
+    get(unit, cases).path("cases").forEach(c -> references.add(c.path("reference").asText()));
+    references.remove(values.of("", "reference"));
+    String picked = references.get(random.nextInt(references.size()));
+    JsonNode review = get(unit, cases + "/" + picked).path("reviews").path(0);
+    JsonNode step = review.path("steps").path(random.nextInt(review.path("steps").size()));
+    CrawlValues others =
+        values
+            .with("reference", picked)
+            .with("type", review.at("/type/id").asText())
+            .with("step", step.path("step").asText())
+            .with("rule", step.at("/rule/id").asText());
+    return new TenantTestData(unit, partnership, others, marks);
+  }
+
+  /** Refreshes the ETags of the case and the meeting. */
+  TenantTestData withCurrentEtags() {
+    String base = "/api/partnerships/" + partnership;
+    JsonNode file = get(unit, base + "/cases/" + values.of("", "reference"));
+    JsonNode meeting =
+        get(
+            unit,
+            base + "/bodies/" + values.of("", "body") + "/meetings/" + values.of("", "meeting"));
+    Map<String, String> all = new HashMap<>(values.byName());
+    all.put(
+        "recordOnPeople:If-Match", '"' + get(unit, base + "/people").path("tag").asText() + '"');
+    all.put("recordOnCase:If-Match", '"' + file.path("tag").asText() + '"');
+    all.put("recordOnMeeting:If-Match", '"' + meeting.path("tag").asText() + '"');
+    return new TenantTestData(unit, partnership, new CrawlValues(all), marks);
+  }
+
+  /** Returns the first step on offer. */
+  private static Optional<String> offer(JsonNode next) {
+    for (JsonNode offer : next) {
+      if (offer.path("act").asText().equals("do")) {
+        return Optional.of(offer.path("step").asText());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Records a duty as done on a day not used yet, because another user may withdraw an earlier
+   * record.
+   *
+   * @return the sequence number of the entry
+   */
+  private static String done(CrawlUser unit, String base, JsonNode duty) {
+    String days = duty.path("done").findValuesAsText("happened").toString();
+    LocalDate free = LocalDate.now(LONDON);
+    while (days.contains(free.toString())) {
+      free = free.minusDays(1);
+    }
+    String id = duty.path("duty").asText();
+    String done =
+        "{'do': 'do-duty', 'note': 'All was read.', 'basis': 'report', 'happened': '" + free + "'}";
+    return post(unit, base + "/duties/" + id + "/entries", done).findParents("mayRecord").stream()
+        .filter(d -> d.path("duty").asText().equals(id))
+        .flatMap(d -> d.path("done").findValues("place").stream())
+        .max(Comparator.comparing(JsonNode::asLong))
+        .orElseThrow()
+        .asText();
+  }
+
+  /** Creates an overdue action, so that there is an owner to remind. */
+  private static void anAction(CrawlUser unit, String aCase, String agency, String mark) {
+    String past = "'" + LocalDate.now(LONDON).minusDays(1) + "'";
+    post(
+        unit,
+        aCase + "/entries",
+        "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '"
+            + mark
+            + "', 'actions': [{'what': '"
+            + mark
+            + "', 'agency': '"
+            + agency
+            + "', 'by': "
+            + past
+            + "}], 'basis': 'report', 'happened': "
+            + past
+            + "}");
+  }
+
+  /** Finds an agency's outstanding return, which only its own staff can see. */
+  private static void aReturn(JsonNode review, Map<String, String> all) {
+    for (JsonNode due : review.path("steps").findParents("owes")) {
+      String owes = due.at("/owes/code").asText();
+      if (owes.startsWith("agency:")) {
+        for (String where : List.of("Return", "/return", "-agencies")) {
+          all.put(where + ":step", due.path("step").asText());
+          all.put(where + ":agency", owes.substring("agency:".length()));
+          all.put(where + ":agencies", owes.substring("agency:".length()));
+        }
+      }
+    }
+    all.put("words", "A few words.");
+    all.put("one", "");
+    all.put("due", "");
+    all.put("everybody", "yes");
+  }
+
+  /** Records a recurring duty as done, if the framework has one. */
+  private static void aDuty(CrawlUser unit, String base, Map<String, String> all) {
+    for (JsonNode duty : get(unit, base + "/duties").findParents("mayRecord")) {
+      if (duty.path("mayRecord").asBoolean()) {
+        String place = done(unit, base, duty);
+        all.put("duty", duty.path("duty").asText());
+        all.put("take-back-duty:place", place);
+        all.put("duties/{duty}:place", place);
+        return;
+      }
+    }
+    // a framework need not have one; the crawl then requests a non-existent one, as elsewhere
+    all.put("duty", none());
+    all.put("take-back-duty:place", "1");
+    all.put("duties/{duty}:place", "1");
+  }
+
+  /** Creates an open policy draft, and an earlier one that was submitted for approval. */
+  private static void aDraft(CrawlUser unit, String base, Map<String, String> all) {
+    if (get(unit, base + "/drafts").path("drafts").isEmpty()) {
+      JsonNode begun = post(unit, base + "/drafts", "{}");
+      String sent = base + "/drafts/" + begun.at("/draft/draft").asText();
+      String other = "(?m)( says: [^\"',\n]+)\\.$"; // a sentence at the end of its line
+      write(
+          unit, sent + "/text", begun.path("text").asText().replaceFirst(other, "$1 as ever."), 1);
+      write(unit, sent + "/examples", DraftExamples.shortened(begun.path("examples").asText()), 2);
+      post(
+          unit,
+          sent + "/proposal",
+          "{'revision': 3, 'inForceFrom': '2099-01-01', 'summary': 'Nothing much.'}");
+      JsonNode open = post(unit, base + "/drafts", "{}");
+      String draft = base + "/drafts/" + open.at("/draft/draft").asText();
+      write(unit, draft + "/text", open.path("text").asText() + "\n# A note.\n", 1);
+      write(unit, draft + "/examples", DraftExamples.failing(open.path("examples").asText()), 2);
+      runExamples(unit, base.replace("/api/partnerships/", "/p/") + "/policy/draft/checks");
+    }
+    for (JsonNode draft : get(unit, base + "/drafts").path("drafts")) {
+      if (draft.path("state").asText().equals("open")) {
+        all.put("draft", draft.path("draft").asText());
+      } else if (draft.path("state").asText().equals("sent")) {
+        for (String where : List.of("Proposal", "proposals/{version}")) {
+          all.put(where + ":version", Integer.toString(draft.path("basedOn").asInt() + 1));
+        }
+      }
+    }
+    all.put("writeDraft:If-Match", "\"1\"");
+    all.put("revision", "1");
+    all.put("inForceFrom", "2099-02-01");
+    all.put("summary", "A few words.");
+    all.put("sha256", "00ff");
+    all.put("with", "1");
+    all.put("versions/compare:to", "draft");
+    all.put("template", "children");
+    all.put("what", "policy");
+    all.put("part", "");
+    all.put("chapter", "bodies");
+    all.put("spot", "changes");
+    all.put("at", "changes");
+    all.put("q", "days");
+    all.put("saved", "2");
+    all.put("add", "");
+  }
+
+  static void write(CrawlUser unit, String path, String yaml, int revision) {
+    Map<String, String> made = Map.of("If-Match", "\"" + revision + "\"");
+    sent(unit, new CrawlRequest("", "PUT", path, "application/yaml", yaml, made));
+  }
+
+  /** The first request for the page starts the examples, and a later one shows their results. */
+  private static void runExamples(CrawlUser unit, String page) {
+    CrawlRequest checks = new CrawlRequest("", "GET", page, "", "", Map.of());
+    Polling.until("the examples have run", () -> !unit.send(checks).contains("are being played"));
+  }
+
+  /**
+   * Creates two webhooks: one that remains and one that the crawl removes. Neither receives
+   * anything, because the service has no public URL.
+   */
+  private static void webhooks(CrawlUser unit, String base, Map<String, String> all) {
+    String address = "https://cases.example.org/told";
+    for (String name : List.of("callback", "endCallback:callback")) {
+      JsonNode made = post(unit, base + "/callbacks", "{'address': '" + address + "'}");
+      all.put(name, made.at("/made/callback").asText());
+    }
+    all.put("tellProgram:address", address);
+    all.put("kinds", "case-referred");
+    all.put("tellAgain:change", "01kc0t9x4c0000000000000000");
+    all.put("since", "0");
+  }
+
+  /**
+   * Gives a person an email address. No email has failed, so the crawl requests a non-existent one.
+   */
+  private static void anAddress(
+      CrawlUser unit, SetupScript story, String base, Map<String, String> all) {
+    all.put("mail", "01kc0t9x4c0000000000000000");
+    for (JsonNode person : get(unit, base + "/people").findParents("name")) {
+      if (person.path("person").asText().equals(story.unit())) {
+        post(
+            unit,
+            base + "/people/entries",
+            "{'do': 'name-person', 'person': '"
+                + story.unit()
+                + "', 'name': '"
+                + person.path("name").asText()
+                + "', 'address': 'unit@example.org'}");
+        return;
+      }
+    }
+    throw new IllegalStateException("The business unit is not among the people.");
+  }
+
+  /** Creates a sandbox in which the user acts as one of its people. */
+  private static void aSandbox(CrawlUser unit, String base, Map<String, String> all) {
+    boolean open =
+        unit.send(new CrawlRequest("", "GET", base + "/sandbox", "", "", Map.of())).isSuccessful();
+    JsonNode sandbox = open ? get(unit, base + "/sandbox") : post(unit, base + "/sandbox", "{}");
+    all.put("plays", sandbox.path("plays").asText());
+  }
+
+  /** Finds a decision in another case that has a proof. */
+  private static void aDecision(CrawlUser unit, String base, Map<String, String> all) {
+    for (JsonNode caseRow : get(unit, base + "/cases").path("cases")) {
+      String reference = caseRow.path("reference").asText();
+      JsonNode decided =
+          last(
+              get(unit, base + "/cases/" + reference + "/journal").path("entries"),
+              "decision-made");
+      for (String where : List.of("proveDecision", "/proof", "{place}/meeting")) {
+        if (!decided.isMissingNode()) {
+          all.put(where + ":reference", reference);
+          all.put(where + ":place", decided.path("place").asText());
+        }
+      }
+    }
+  }
+
+  static JsonNode last(JsonNode entries, String kind) {
+    JsonNode found = entries.path(-1);
+    for (JsonNode entry : entries) {
+      found = entry.path("kind").asText().equals(kind) ? entry : found;
+    }
+    return found;
+  }
+
+  private static String last(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
+  static JsonNode get(CrawlUser who, String path) {
+    return sent(who, new CrawlRequest("", "GET", path, "", "", Map.of()));
+  }
+
+  /** Attaches a file to a case or a meeting. */
+  private static JsonNode attached(CrawlUser who, String to) {
+    return sent(
+        who,
+        new CrawlRequest(
+            "",
+            "POST",
+            to + "/files?name=Note.txt",
+            "application/octet-stream",
+            "A note.",
+            Map.of()));
+  }
+
+  /** Makes a pack, which is generated in the background. */
+  private static void packed(CrawlUser who, String packs) {
+    post(who, packs, "");
+    Polling.until("the pack is built", () -> get(who, packs + "/1").path("pages").asInt() > 0);
+  }
+
+  /** Writes minutes with a note, and submits them if an attendee can confirm them. */
+  private static void minutes(CrawlUser unit, String meeting, Map<String, String> all) {
+    String nothing = "e3b0c44298fc1c14"; // the fingerprint of empty text
+    all.put("write-minutes:part", "other-business");
+    all.put("minutes/parts:part", "other-business");
+    all.put("write-minutes:text", "A few words.");
+    all.put("write-minutes:seen", ByteString.utf8("A note.").sha256().hex().substring(0, 16));
+    for (String where : List.of("getMinutes", "minutes/versions")) {
+      all.put(where + ":version", "1");
+    }
+    all.put("confirm-minutes:place", "1");
+    all.put("return-minutes:place", "1");
+    all.put("comes", "no");
+    all.put("link", "https://video.example.org/j/1");
+    String entries = meeting + "/minutes/entries";
+    post(
+        unit,
+        entries,
+        "{'do': 'write-minutes', 'part': 'other-business', 'text': 'A note.', 'seen': '"
+            + nothing
+            + "'}");
+    if (!get(unit, meeting + "/minutes").path("chairs").isEmpty()) {
+      post(unit, entries, "{'do': 'send-minutes'}");
+    }
+  }
+
+  static JsonNode post(CrawlUser who, String path, String json) {
+    return sent(
+        who,
+        new CrawlRequest("", "POST", path, "application/json", json.replace('\'', '"'), Map.of()));
+  }
+
+  private static JsonNode sent(CrawlUser who, CrawlRequest ask) {
+    CrawlResponse answer = who.send(ask);
+    if (!answer.isSuccessful()) {
+      throw new IllegalStateException(ask + "\n" + answer);
+    }
+    try {
+      return JSON.readTree(answer.body());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

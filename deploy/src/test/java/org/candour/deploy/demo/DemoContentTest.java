@@ -1,0 +1,196 @@
+package org.candour.deploy.demo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.actions.ActionView;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.files.FileView;
+import org.candour.application.minutes.MinutesView;
+import org.candour.application.packs.PackListView;
+import org.candour.application.packs.PackPdfGenerator;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackTarget;
+import org.candour.application.packs.PackWorkTrigger;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.returns.ReturnLocator;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("database")
+@DisplayName("A first-time user of the demo")
+class DemoContentTest {
+  private static final Instant WEDNESDAY = Instant.parse("2026-06-10T09:00:00Z");
+  private static final PartnershipId MK = new PartnershipId("mk-together");
+  private static final TenantUser MANAGER = who("grace-adeyemi");
+  private static final String REVIEW = "review-1";
+  private static final String ASKED = "agency-information";
+
+  private static final AtomicLong MILLIS = new AtomicLong();
+  private static final InstantSource CLOCK = () -> WEDNESDAY.plusMillis(MILLIS.getAndIncrement());
+
+  private static InstallationFixture own;
+  private static Casework casework;
+  private static AttachmentService attachments;
+  private static PackService packs;
+  private static String theCase;
+
+  @BeforeAll
+  static void start() throws Exception {
+    own = InstallationFixture.start();
+    ReferenceDataCache policies = new ReferenceDataCache(InstallationFixture.TEXTS);
+    FileStorageConfig vault =
+        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    PackWorkTrigger errands = new PackWorkTrigger();
+    casework = new Casework(own.store(), policies, CLOCK);
+    attachments = new AttachmentService(own.store(), policies, CLOCK, vault);
+    packs = new PackService(own.store(), policies, CLOCK, vault, errands);
+    PartnershipProvisioner opening =
+        new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, CLOCK);
+    new DemoSeeder(null, opening, casework, new DemoDocumentGenerator(attachments, packs), CLOCK)
+        .open();
+    new PackPdfGenerator(own.store(), policies, CLOCK, vault, errands).run("node", true);
+    theCase = reference("Child Birch");
+  }
+
+  @AfterAll
+  static void stop() {
+    own.close();
+  }
+
+  private static TenantUser who(String person) {
+    return new TenantUser(MK, new PersonId(person));
+  }
+
+  private static String reference(String about) {
+    return casework.lists().find(MANAGER, about, 1).rows().get(0).reference();
+  }
+
+  @Test
+  void finds_submitted_returns_and_one_draft_return() {
+    var sent =
+        casework
+            .cases()
+            .view(MANAGER, theCase)
+            .flatMap(view -> view.assessment().review(REVIEW))
+            .flatMap(review -> review.step(ASKED))
+            .orElseThrow()
+            .byAgency();
+    assertEquals(Set.of("mkcc", "tvp", "icb"), sent.keySet());
+    var half =
+        casework
+            .returns()
+            .view(who("colin-west"), new ReturnLocator(theCase, REVIEW, ASKED, "cnwl"))
+            .orElseThrow();
+    assertTrue(half.sent().isEmpty());
+    assertEquals(2, half.saved().size());
+  }
+
+  @Test
+  void opens_files_of_three_kinds() throws IOException {
+    AttachmentTarget where = new AttachmentTarget.InCase(theCase);
+    List<FileView> files = attachments.list(MANAGER, where).orElseThrow().files();
+    Set<String> endings =
+        files.stream()
+            .map(file -> file.name().replaceFirst(".*\\.", ""))
+            .collect(Collectors.toSet());
+    assertEquals(Set.of("pdf", "docx", "xlsx"), endings);
+    for (FileView file : files) {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      attachments.open(MANAGER, where, file.id()).orElseThrow().writeTo(out);
+      assertEquals(file.file().length(), out.size(), file.name());
+    }
+  }
+
+  @Test
+  void reads_one_chronology_of_several_agencies() {
+    var paper = casework.cases().paper(MANAGER, theCase, REVIEW, "child-chronology").orElseThrow();
+    assertTrue(paper.merged().orElseThrow().lines().size() >= 8);
+    assertEquals(3, paper.drawn().size());
+  }
+
+  @Test
+  void has_the_pack_of_the_next_meeting() {
+    ListRows.MeetingRow next =
+        casework.lists().meetings(MANAGER).stream()
+            .filter(meeting -> meeting.startsAt().start().isAfter(CLOCK.instant()))
+            .findFirst()
+            .orElseThrow();
+    PackListView all =
+        packs.list(MANAGER, new PackTarget.OfMeeting(next.body(), next.meeting())).orElseThrow();
+    assertEquals(1, all.packs().size());
+    assertTrue(all.packs().get(0).pages() > 3, all.packs().toString());
+    assertEquals(0, all.fresh());
+  }
+
+  @Test
+  void finds_a_recommendation_with_one_action_done_with_evidence_and_one_overdue() {
+    List<ActionView> actions = casework.actions().ofCase(MANAGER, theCase);
+    assertTrue(actions.stream().allMatch(action -> action.recommendation().isPresent()));
+    assertEquals(
+        List.of(List.of("Visits.docx")),
+        actions.stream().filter(ActionView::isDone).map(ActionView::evidence).toList());
+    assertEquals(
+        1,
+        actions.stream()
+            .filter(actionView -> !actionView.isDone())
+            .filter(actionView -> actionView.action().by().isBefore(LondonTime.dayOf(WEDNESDAY)))
+            .count());
+  }
+
+  @Test
+  void has_a_note_and_a_task() {
+    assertEquals(2, casework.notes().list(MANAGER, theCase).orElseThrow().size());
+    assertEquals(1, casework.notes().tasks(MANAGER).size());
+  }
+
+  @Test
+  void finds_minutes_that_came_back_and_their_chair_has_others_to_confirm() {
+    assertEquals(
+        List.of(true),
+        casework.minutes().waiting(MANAGER).stream().map(MinutesView.Waiting::back).toList());
+    assertEquals(
+        List.of(false),
+        casework.minutes().waiting(who("david-oyelaran")).stream()
+            .map(MinutesView.Waiting::back)
+            .toList());
+  }
+
+  /** Covers the business manager, a panel member, an agency contact and the scrutineer. */
+  @ParameterizedTest
+  @ValueSource(strings = {"grace-adeyemi", "susan-bright", "colin-west", "imran-qureshi"})
+  void has_something_to_do_in_a_case_in_every_role(String person) {
+    ListRows.WorkFilter workFilter = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
+    assertFalse(
+        casework.lists().work(who(person), workFilter, 1).due().rows().stream()
+            .filter(row -> row.task().isPresent())
+            .toList()
+            .isEmpty());
+  }
+}

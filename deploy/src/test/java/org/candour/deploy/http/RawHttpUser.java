@@ -1,0 +1,124 @@
+package org.candour.deploy.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A test client that reads pages and submits forms without a browser, and so can send arbitrary
+ * requests.
+ */
+final class RawHttpUser {
+  private static final Pattern TOKEN = Pattern.compile("name=\"csrf\" value=\"([0-9a-f]+)\"");
+
+  private final URI service;
+  private final Map<String, String> cookies = new LinkedHashMap<>();
+  private String token = "";
+  private String bearer = "";
+
+  RawHttpUser(URI service) {
+    this.service = service;
+  }
+
+  /** Signs in as this demo user through the sign-in form. */
+  static RawHttpUser signedIn(URI service, String person) {
+    RawHttpUser caller = new RawHttpUser(service);
+    caller.get("/sign-in");
+    caller.bearer = caller.post("/sign-in/people/token", "person", person).body().strip();
+    assertEquals(303, caller.post("/sign-in", "person", person).status());
+    caller.get(
+        "/accessibility"); // fetches a new CSRF token: forms opened before sign-in are no longer
+    // valid
+    return caller;
+  }
+
+  /** Returns the bearer token that the demo issues to API clients. */
+  String bearer() {
+    return bearer;
+  }
+
+  RawHttpResponse get(String path, String... headers) {
+    return send("GET " + path + " HTTP/1.1" + lines(headers), "");
+  }
+
+  /** Posts a form with the CSRF token of the last page that had one. */
+  RawHttpResponse post(String path, String... fields) {
+    List<String> all = new ArrayList<>(List.of("csrf", token));
+    all.addAll(List.of(fields));
+    return postBody(path, form(all));
+  }
+
+  /** Posts this exact form body. */
+  RawHttpResponse postBody(String path, String body, String... headers) {
+    return send(
+        "POST "
+            + path
+            + " HTTP/1.1\nContent-Type: application/x-www-form-urlencoded"
+            + lines(headers),
+        body);
+  }
+
+  /** Sends a REST API request as the same user. */
+  RawHttpResponse api(String method, String path, String json, String... headers) {
+    String type = json.isEmpty() ? "" : "\nContent-Type: application/json";
+    return RawHttpResponse.send(
+        service,
+        method
+            + " /api"
+            + path
+            + " HTTP/1.1\nAuthorization: Bearer "
+            + bearer()
+            + type
+            + lines(headers),
+        json.replace('\'', '"'));
+  }
+
+  RawHttpResponse send(String head, String body) {
+    StringBuilder jar = new StringBuilder();
+    cookies.forEach((name, value) -> jar.append(name).append('=').append(value).append("; "));
+    RawHttpResponse answer =
+        RawHttpResponse.send(service, head + (jar.isEmpty() ? "" : "\nCookie: " + jar), body);
+    for (String set : answer.all("Set-Cookie")) {
+      String[] pair = set.split(";", -1)[0].split("=", 2);
+      cookies.put(pair[0], pair[1]);
+    }
+    Matcher shown = TOKEN.matcher(answer.body());
+    token = shown.find() ? shown.group(1) : token;
+    return answer;
+  }
+
+  String token() {
+    return token;
+  }
+
+  static String form(List<String> namesAndValues) {
+    StringBuilder form = new StringBuilder();
+    for (int i = 0; i < namesAndValues.size(); i += 2) {
+      form.append(form.isEmpty() ? "" : "&")
+          .append(encoded(namesAndValues.get(i)))
+          .append('=')
+          .append(encoded(namesAndValues.get(i + 1)));
+    }
+    return form.toString();
+  }
+
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
+  private static String lines(String... headers) {
+    StringBuilder lines = new StringBuilder();
+    for (int i = 0; i < headers.length; i += 2) {
+      lines.append('\n').append(headers[i]).append(": ").append(headers[i + 1]);
+    }
+    return lines.toString();
+  }
+}

@@ -1,0 +1,74 @@
+package org.candour.deploy.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A subject access request, over HTTP")
+class SubjectAccessIT extends AbstractHttpTestCase {
+  private static final String PAGE = "/p/mk-together/subject-access";
+  private static final String API = MK + "/subject-access";
+  private static final String PERSON = "person:tom-ferris";
+
+  @Test
+  void leads_from_the_search_to_both_downloads() {
+    RawHttpUser team = businessUnit();
+    assertThat(team.get(PAGE).status()).isEqualTo(200);
+    assertThat(team.post(PAGE, "names", "").body()).contains("Enter at least one name");
+    assertThat(team.post(PAGE, "names", "tom ferris").body())
+        .contains("Roles and contact details of Tom Ferris", "conflict of interest");
+    assertThat(send(team, PAGE, "step", "choose").body())
+        .contains("Names to redact")
+        .doesNotContain("#bundle");
+    assertThat(send(team, PAGE, "step", "download").body()).contains("Download the redacted copy");
+
+    for (String copy : List.of("full", "redacted")) {
+      RawHttpResponse download = send(team, PAGE + "/bundle", "copy", copy);
+      assertThat(download.header("Content-Type")).contains("application/zip");
+      assertThat(download.header("Content-Disposition").orElseThrow())
+          .contains(copy)
+          .doesNotContainIgnoringCase("ferris");
+    }
+  }
+
+  private static RawHttpResponse send(RawHttpUser team, String url, String button, String value) {
+    return team.post(
+        url,
+        "names",
+        "tom ferris",
+        "include:" + PERSON,
+        "whole",
+        "other-names",
+        "Sam Reed",
+        button,
+        value);
+  }
+
+  @Test
+  void is_in_the_api_and_gives_no_redacted_copy_without_names() {
+    RawHttpUser team = businessUnit();
+    String selection =
+        "{'names': ['Tom Ferris'], 'records': [{'id': '" + PERSON + "', 'include': 'whole'}]";
+
+    assertThat(team.api("POST", API + "/search", "{'names': ['Tom Ferris']}").body())
+        .contains(PERSON);
+    assertThat(team.api("POST", API + "/preview", selection + "}").status()).isEqualTo(200);
+    assertThat(team.api("POST", API + "/bundle", selection + "}").status()).isEqualTo(200);
+    assertThat(team.api("POST", API + "/redacted-bundle", selection + "}").status()).isEqualTo(400);
+    assertThat(
+            team.api("POST", API + "/redacted-bundle", selection + ", 'redact': ['Sam Reed']}")
+                .status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void is_not_found_outside_the_business_unit() {
+    RawHttpUser member = RawHttpUser.signedIn(baseUrl(), "helen-marsh");
+
+    assertThat(member.get(PAGE).status()).isEqualTo(404);
+    assertThat(member.api("POST", API + "/search", "{'names': ['Tom Ferris']}").status())
+        .isEqualTo(404);
+  }
+}

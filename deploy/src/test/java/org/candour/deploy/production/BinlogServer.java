@@ -1,0 +1,171 @@
+package org.candour.deploy.production;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.candour.deploy.launch.RunningService;
+
+/** A MySQL or MariaDB server with binary logging and its own data directory. */
+record BinlogServer(Path programs, Path data, int port, Process process) implements AutoCloseable {
+  static final String OWNER = "candour_owner";
+  static final String PASSWORD = "owner";
+
+  /** Starts a server from the binaries in this directory. */
+  static BinlogServer start(Path programs) throws IOException, InterruptedException {
+    Path data =
+        Files.createDirectories(Path.of("target/it", "logging-" + UUID.randomUUID()))
+            .toAbsolutePath();
+    boolean maria = Files.exists(programs.resolve("bin/mariadbd"));
+    List<String> install =
+        maria
+            ? command(
+                programs.resolve("scripts/mariadb-install-db"),
+                "--no-defaults",
+                "--force",
+                "--auth-root-authentication-method=normal",
+                "--basedir=" + programs)
+            : command(programs.resolve("bin/mysqld"), "--no-defaults", "--initialize-insecure");
+    install.add("--datadir=" + data.resolve("data"));
+    asUser(install);
+    done(install, data, "");
+    int port = RunningService.freePort();
+    List<String> serve =
+        command(
+            programs.resolve(maria ? "bin/mariadbd" : "bin/mysqld"),
+            "--no-defaults",
+            "--datadir=" + data.resolve("data"),
+            "--port=" + port,
+            "--bind-address=127.0.0.1",
+            "--socket=" + data.resolve("s"),
+            "--log-bin=log",
+            "--server-id=1",
+            "--log-bin-trust-function-creators=1");
+    serve.add(maria ? "--basedir=" + programs : "--mysqlx=OFF");
+    asUser(serve);
+    Process process =
+        new ProcessBuilder(serve)
+            .redirectErrorStream(true)
+            .redirectOutput(data.resolve("server.log").toFile())
+            .start();
+    BinlogServer server = new BinlogServer(programs, data, port, process);
+    server.awaitReady();
+    server.run(
+        "create database candour character set utf8mb4; create user "
+            + OWNER
+            + " identified by '"
+            + PASSWORD
+            + "'; grant all privileges on candour.* to "
+            + OWNER
+            + " with grant option; create user candour_app identified by 'app';");
+    return server;
+  }
+
+  private static List<String> command(Path program, String... options) {
+    List<String> command = new ArrayList<>(List.of(program.toString()));
+    command.addAll(List.of(options));
+    return command;
+  }
+
+  private static void asUser(List<String> command) {
+    if (System.getProperty("user.name").equals("root")) {
+      command.add("--user=root");
+    }
+  }
+
+  private void awaitReady() throws IOException, InterruptedException {
+    for (int i = 0; i < 600; i++) {
+      try (Socket socket = new Socket()) {
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1_000);
+        return;
+      } catch (IOException e) {
+        if (process.waitFor(100, TimeUnit.MILLISECONDS)) {
+          break;
+        }
+      }
+    }
+    throw new IOException(Files.readString(data.resolve("server.log")));
+  }
+
+  String url() {
+    return "jdbc:mysql://127.0.0.1:"
+        + port
+        + "/candour?allowPublicKeyRetrieval=true&sslMode=DISABLED";
+  }
+
+  /** Executes SQL as the administrator, using the server's own client. */
+  void run(String sql) throws IOException, InterruptedException {
+    done(client(), data, sql);
+  }
+
+  private List<String> client() {
+    boolean maria = Files.exists(programs.resolve("bin/mariadb"));
+    return command(
+        programs.resolve(maria ? "bin/mariadb" : "bin/mysql"),
+        "--no-defaults",
+        "--socket=" + data.resolve("s"),
+        "--user=root");
+  }
+
+  /** Replays another server's binary log from a position, as docs/backup.md describes. */
+  void replay(Path binlog, BinlogServer from, List<String> where) throws Exception {
+    List<String> command = command(binlog, "--no-defaults", "--database=candour");
+    if (binlog.endsWith("mysqlbinlog")) {
+      command.add("--skip-gtids");
+    }
+    command.addAll(where);
+    Path log = data.resolve("log.sql");
+    Process read =
+        new ProcessBuilder(command)
+            .directory(from.data.resolve("data").toFile())
+            .redirectError(data.resolve("log.err").toFile())
+            .redirectOutput(log.toFile())
+            .start();
+    if (read.waitFor() != 0) {
+      throw new IOException(Files.readString(data.resolve("log.err")));
+    }
+    List<String> client = client();
+    client.add("--binary-mode");
+    client.add("candour");
+    Process write =
+        new ProcessBuilder(client)
+            .redirectInput(log.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(data.resolve("said").toFile())
+            .start();
+    if (write.waitFor() != 0) {
+      throw new IOException(Files.readString(data.resolve("said")));
+    }
+  }
+
+  private static void done(List<String> command, Path data, String input)
+      throws IOException, InterruptedException {
+    Process process =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(data.resolve("said").toFile())
+            .start();
+    process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
+    process.getOutputStream().close();
+    if (process.waitFor() != 0) {
+      throw new IOException(Files.readString(data.resolve("said")));
+    }
+  }
+
+  @Override
+  public void close() {
+    process.destroy();
+    try {
+      process.waitFor();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package org.candour.deploy.production;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A cluster of three fully replicated database servers: the bundled MariaDB with the library from
+ * Debian's {@code galera-4} package, which is downloaded and unpacked but not installed.
+ */
+final class GaleraCluster implements AutoCloseable {
+  static final int SIZE = 3;
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Path UNPACKED = Path.of("target/galera").toAbsolutePath();
+  private static final Path LIBRARY = UNPACKED.resolve("usr/lib/galera/libgalera_smm.so");
+  private static final String SCRIPT = "wsrep_sst_copy";
+
+  /** Downloads the package using this machine's package lists, or else fresh private ones. */
+  private static final String FETCH =
+      """
+      apt="apt-get -qq -o APT::Sandbox::User="
+      if ! $apt download galera-4; then
+        mkdir -p lists/partial
+        apt="$apt -o Dir::State::Lists=$(pwd)/lists -o Dir::Cache=$(pwd)"
+        $apt update
+        $apt download galera-4
+      fi
+      dpkg-deb -x galera-4_*.deb .
+      """;
+
+  private final Path programs =
+      Path.of(System.getProperty("candour.test.dist"), "mariadb").toAbsolutePath();
+  private final Path folder;
+  private final List<GaleraServer> servers = new ArrayList<>();
+
+  private GaleraCluster(Path folder) throws IOException {
+    this.folder = folder.toAbsolutePath();
+    for (int i = 1; i <= SIZE; i++) {
+      servers.add(new GaleraServer(this.folder.resolve("n" + i), this));
+    }
+    Path script = folder.resolve(SCRIPT);
+    try (InputStream in =
+        Objects.requireNonNull(GaleraCluster.class.getResourceAsStream("/cluster/" + SCRIPT))) {
+      Files.copy(in, script);
+    }
+    script.toFile().setExecutable(true);
+  }
+
+  static GaleraCluster start(Path folder) throws IOException, InterruptedException, SQLException {
+    fetch();
+    GaleraCluster cluster = new GaleraCluster(folder);
+    try {
+      cluster.servers.get(0).bootstrap();
+      cluster.awaitAllMembers(1);
+      for (int i = 1; i < SIZE; i++) {
+        cluster.servers.get(i).join();
+        cluster.awaitAllMembers(i + 1);
+      }
+      cluster.makeAccounts();
+      return cluster;
+    } catch (IOException | InterruptedException | SQLException | RuntimeException e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  private static void fetch() throws IOException, InterruptedException {
+    if (!Files.exists(LIBRARY)) {
+      Files.createDirectories(UNPACKED);
+      Process fetched =
+          new ProcessBuilder("sh", "-ec", FETCH).directory(UNPACKED.toFile()).inheritIO().start();
+      if (fetched.waitFor() != 0) {
+        throw new IOException(
+            "Debian's package galera-4 could not be fetched. It needs apt-get and dpkg-deb.");
+      }
+    }
+  }
+
+  private void makeAccounts() throws IOException, SQLException {
+    try (Connection root = servers.get(0).asAdministrator();
+        Statement statement = root.createStatement()) {
+      statement.execute(ExternalDatabaseFixture.NOBODY + ExternalDatabaseFixture.statements());
+    }
+  }
+
+  Path binaries() {
+    return programs;
+  }
+
+  Path provider() {
+    return LIBRARY;
+  }
+
+  /** Returns the directory of the state transfer script, which gives a joining server its data. */
+  Path scripts() {
+    return folder;
+  }
+
+  String members() {
+    return servers.stream().map(GaleraServer::group).collect(Collectors.joining(","));
+  }
+
+  List<GaleraServer> servers() {
+    return servers;
+  }
+
+  /** Returns the JDBC URL for a service node that prefers this server while it is available. */
+  String url(int first) {
+    return Stream.iterate(first, i -> i + 1)
+        .limit(SIZE)
+        .map(i -> "127.0.0.1:" + servers.get(i % SIZE).port())
+        .collect(Collectors.joining(",", "jdbc:mysql://", "/candour"));
+  }
+
+  /** Returns a service node's settings for this cluster. */
+  Map<String, String> settings(int first) {
+    return ExternalDatabaseFixture.settings(url(first));
+  }
+
+  Connection asOwner() throws SQLException {
+    return DriverManager.getConnection(
+        url(0), ExternalDatabaseFixture.OWNER, ExternalDatabaseFixture.OWNER_PASSWORD);
+  }
+
+  /** Waits until every server has rejoined. */
+  void awaitAllMembers() throws IOException, InterruptedException {
+    awaitAllMembers(SIZE);
+  }
+
+  private void awaitAllMembers(int size) throws IOException, InterruptedException {
+    Instant last = Instant.now().plus(PATIENCE);
+    for (GaleraServer galeraServer : servers.subList(0, size)) {
+      while (!galeraServer.isOneOf(size)) {
+        if (Instant.now().isAfter(last)) {
+          throw new IOException("a server of the cluster does not take part: see " + folder);
+        }
+        Thread.sleep(100);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      for (GaleraServer galeraServer : servers) {
+        galeraServer.stop();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

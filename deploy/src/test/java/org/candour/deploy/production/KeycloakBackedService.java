@@ -1,0 +1,114 @@
+package org.candour.deploy.production;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.candour.deploy.browser.Chromium;
+import org.candour.deploy.launch.RunningService;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * The service with Keycloak as its OIDC provider, and a browser. All three start once for all tests
+ * that request them, in parallel because Keycloak takes longest.
+ */
+final class KeycloakBackedService implements AutoCloseable {
+  static final String PARTNERSHIP = "mk-together";
+  static final String ANN = "8f14e45f-ceea-4f6a-9c1d-2b7a5d3c9e10";
+  static final String BOB = "c9f0f895-fb98-4ab9-9fc1-6c2b1d0e7a21";
+
+  private final KeycloakServer signIn;
+  private final ExternalDatabaseFixture database;
+  private final RunningService running;
+  private final Chromium chromium;
+
+  private KeycloakBackedService() throws Exception {
+    int port = RunningService.freePort();
+    URI address = URI.create("http://127.0.0.1:" + port);
+    signIn = KeycloakServer.begin(address);
+    database = ExternalDatabaseFixture.start();
+    Map<String, String> settings = new HashMap<>(database.settings());
+    settings.put("MP_JWT_VERIFY_ISSUER", signIn.issuer());
+    settings.put("MP_JWT_VERIFY_PUBLICKEY_LOCATION", signIn.keys());
+    settings.put("CANDOUR_SIGN_IN_CLIENT", "candour-pages");
+    settings.put("CANDOUR_SIGN_IN_SECRET", KeycloakServer.PAGES_SECRET);
+    settings.put("CANDOUR_ADDRESS_PUBLIC", address.toString());
+    settings.put("CANDOUR_PARTNERSHIPS", PARTNERSHIP);
+    settings.put(
+        "CANDOUR_OPERATORS",
+        PARTNERSHIP + "=" + ANN + " Ann Carter," + PARTNERSHIP + "=" + BOB + " Bob Dean");
+    running =
+        RunningService.start(Path.of("target/it", "brokered-" + UUID.randomUUID()), port, settings);
+    chromium = Chromium.start();
+    signIn.await();
+  }
+
+  private static KeycloakBackedService start() {
+    try {
+      return new KeycloakBackedService();
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  URI address() {
+    return running.baseUrl();
+  }
+
+  KeycloakServer signIn() {
+    return signIn;
+  }
+
+  Chromium chromium() {
+    return chromium;
+  }
+
+  ExternalDatabaseFixture database() {
+    return database;
+  }
+
+  /** Executes a statement as the database owner. */
+  int change(String sql) throws SQLException {
+    try (Connection owner = database.asOwner();
+        Statement statement = owner.createStatement()) {
+      return statement.executeUpdate(sql);
+    }
+  }
+
+  /** Makes every session look idle for this many minutes. */
+  void age(String minutes) throws SQLException {
+    change("update sign_in_session set seen_at = seen_at - interval " + minutes + " minute");
+  }
+
+  @Override
+  public void close() {
+    chromium.close();
+    running.close();
+    database.close();
+    signIn.close();
+  }
+
+  /** Injects the service into the tests that request it. */
+  static final class Resolver implements ParameterResolver {
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+      return parameter.getParameter().getType() == KeycloakBackedService.class;
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+      return context
+          .getRoot()
+          .getStore(Namespace.create(KeycloakBackedService.class))
+          .getOrComputeIfAbsent(
+              KeycloakBackedService.class, type -> start(), KeycloakBackedService.class);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package org.candour.deploy.production;
+
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.Casework;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.config.published.YamlPolicyTexts;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.AppointmentStatus;
+import org.candour.persistence.CloseableStore;
+
+/**
+ * Changes appointments as another service node would, on behalf of a business unit member. Changing
+ * rows alone is not enough, because the service reloads them only when the journal has a new entry.
+ */
+record OtherNodeAppointments(ExternalDatabaseFixture database, TenantUser by) {
+  OtherNodeAppointments(ExternalDatabaseFixture database, String partnership, String by) {
+    this(database, new TenantUser(new PartnershipId(partnership), new PersonId(by)));
+  }
+
+  /** Appoints a new person to the same role as the appointing user. */
+  void appoint(String person, String name) {
+    PersonId added = new PersonId(person);
+    does(casework -> new Command.NamePerson(added, name));
+    does(
+        casework -> {
+          Appointment appointment = held(casework, by.person()).appointment();
+          return new Command.Appoint(
+              added,
+              appointment.agency(),
+              appointment.holding(),
+              appointment.from(),
+              Optional.empty(),
+              Map.of());
+        });
+  }
+
+  /** Ends the person's appointment immediately. */
+  void end(String person) {
+    does(
+        casework ->
+            new Command.EndAppointment(
+                held(casework, new PersonId(person)).id(),
+                Optional.empty(),
+                AppointmentEnded.Because.LEFT,
+                Optional.empty()));
+  }
+
+  private AppointmentStatus held(Casework casework, PersonId person) {
+    return casework.people().view(by, Optional.empty()).orElseThrow().roster().held().stream()
+        .filter(held -> held.appointment().person().equals(person))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void does(Function<Casework, Command.OnPeople> command) {
+    try (CloseableStore store = database.open()) {
+      Casework casework =
+          new Casework(
+              store, new ReferenceDataCache(new YamlPolicyTexts()), InstantSource.system());
+      Outcome<?> outcome =
+          casework.people().execute(by, command.apply(casework), CommandOptions.now());
+      if (!(outcome instanceof Outcome.Done)) {
+        throw new IllegalStateException(outcome.toString());
+      }
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package org.candour.deploy.production;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.candour.deploy.launch.ProcessScopedResource;
+import org.candour.deploy.launch.RunningService;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * The service in a production-like setup: an existing database server, an external token issuer,
+ * one partnership and one initial operator, all configured through the environment. It starts once
+ * for all tests that request it.
+ */
+final class ProductionLikeService implements AutoCloseable {
+  static final String PARTNERSHIP = "mk-together";
+  static final String OPERATOR = "8f14e45f-ceea-4f6a-9c1d-2b7a5d3c9e10";
+  static final String OPERATOR_NAME = "Ann Carter";
+
+  /** A second partnership and its business unit member. */
+  static final String NEIGHBOUR = "dudley";
+
+  static final String NEIGHBOURS_OPERATOR = "3c59dc04-8d8a-4a0e-9b1f-5a0c6d2e7f31";
+
+  /** A user whose appointment a test ends. */
+  static final String LEAVER = "b6d767d2-f8ed-4d21-a44b-0e5886680cb9";
+
+  private final ExternalDatabaseFixture database;
+  private final FakeTokenIssuer issuer;
+  private final Path home = Path.of("target/it", "real-home-" + UUID.randomUUID());
+  private final int port = RunningService.freePort();
+  private RunningService running;
+
+  private ProductionLikeService(ExternalDatabaseFixture database, FakeTokenIssuer issuer) {
+    this.database = database;
+    this.issuer = issuer;
+    this.running = RunningService.start(home, port, settings());
+  }
+
+  private static ProductionLikeService start() {
+    try {
+      return new ProductionLikeService(ExternalDatabaseFixture.start(), FakeTokenIssuer.start());
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Returns all its settings. */
+  Map<String, String> settings() {
+    Map<String, String> all = new HashMap<>(database.settings());
+    all.putAll(issuer.settings());
+    all.put("CANDOUR_SIGN_IN_CLIENT", FakeTokenIssuer.PAGES_CLIENT);
+    all.put("CANDOUR_SIGN_IN_SECRET", "an invented client secret");
+    all.put("CANDOUR_ADDRESS_PUBLIC", "https://candour.example.org");
+    all.put("CANDOUR_PARTNERSHIPS", PARTNERSHIP + "," + NEIGHBOUR);
+    all.put(
+        "CANDOUR_OPERATORS",
+        String.join(
+            ",",
+            PARTNERSHIP + "=" + OPERATOR + " " + OPERATOR_NAME,
+            PARTNERSHIP + "=" + LEAVER + " Lee Vernon",
+            NEIGHBOUR + "=" + NEIGHBOURS_OPERATOR + " Nell Hughes"));
+    return all;
+  }
+
+  ExternalDatabaseFixture database() {
+    return database;
+  }
+
+  FakeTokenIssuer issuer() {
+    return issuer;
+  }
+
+  URI api() {
+    return running.baseUrl().resolve("/api");
+  }
+
+  String log() {
+    return running.log();
+  }
+
+  String operatorsToken() throws GeneralSecurityException {
+    return issuer.token(OPERATOR);
+  }
+
+  /** Restarts the service with the same settings. */
+  void restart() {
+    running.close();
+    running = RunningService.start(home, port, settings());
+  }
+
+  @Override
+  public void close() {
+    running.close();
+    issuer.close();
+    database.close();
+  }
+
+  /** Injects the service into the tests that request it. */
+  static final class Resolver implements ParameterResolver {
+    private static final ProcessScopedResource<ProductionLikeService> SHARED =
+        new ProcessScopedResource<>(ProductionLikeService::start);
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+      return parameter.getParameter().getType() == ProductionLikeService.class;
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+      return SHARED.get();
+    }
+  }
+}

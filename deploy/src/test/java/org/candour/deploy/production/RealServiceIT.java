@@ -1,0 +1,320 @@
+package org.candour.deploy.production;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.candour.application.crypto.Secret;
+import org.candour.deploy.api.ServedOpenApiSchemas;
+import org.candour.deploy.api.TestApiClient;
+import org.candour.deploy.launch.RunningService;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("With an external database server and token issuer")
+@ExtendWith(ProductionLikeService.Resolver.class)
+class RealServiceIT {
+  private static final String OURS = "/partnerships/" + ProductionLikeService.PARTNERSHIP;
+
+  private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+  private final ProductionLikeService service;
+  private final TestApiClient operator;
+
+  RealServiceIT(ProductionLikeService service) throws GeneralSecurityException {
+    this.service = service;
+    this.operator = with(service.operatorsToken());
+  }
+
+  private TestApiClient with(String token) {
+    TestApiClient nobody =
+        new TestApiClient(
+            service.api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
+    String description =
+        nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body();
+    return new TestApiClient(
+        service.api(), Optional.of(token), new ServedOpenApiSchemas(description));
+  }
+
+  // --- authentication ---
+
+  @Test
+  void the_first_operator_sees_the_partnership_that_was_opened() {
+    JsonNode all = operator.get("/partnerships", "Partnerships").body().path("partnerships");
+    assertEquals(1, all.size());
+    assertEquals(ProductionLikeService.PARTNERSHIP, all.at("/0/partnership").asText());
+    JsonNode desk = operator.get(OURS, "Desk").body();
+    assertEquals(ProductionLikeService.OPERATOR_NAME, desk.path("name").asText());
+    assertTrue(desk.path("runs").asBoolean(), "an operator holds a post of the business unit");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dudley", "stockport", "nowhere"})
+  void another_partnership_is_not_found(String partnership) {
+    operator.get("/partnerships/" + partnership).expectStatus(404);
+    operator.get("/partnerships/" + partnership + "/cases").expectStatus(404);
+  }
+
+  @Test
+  void an_authenticated_user_in_no_partnership_has_no_role() throws Exception {
+    TestApiClient stranger = with(service.issuer().token("somebody-else"));
+    assertEquals(
+        0, stranger.get("/partnerships", "Partnerships").body().path("partnerships").size());
+    stranger.get(OURS).expectStatus(404);
+  }
+
+  @Test
+  void a_token_of_another_issuer_or_audience_is_rejected() throws Exception {
+    FakeTokenIssuer ours = service.issuer();
+    with(ours.token(ProductionLikeService.OPERATOR, "http://elsewhere", "candour"))
+        .get(OURS)
+        .expectStatus(401);
+    with(ours.token(ProductionLikeService.OPERATOR, ours.name(), "payroll"))
+        .get(OURS)
+        .expectStatus(401);
+    try (FakeTokenIssuer another = FakeTokenIssuer.start()) {
+      with(another.token(ProductionLikeService.OPERATOR, ours.name(), "candour"))
+          .get(OURS)
+          .expectStatus(401);
+    }
+  }
+
+  @Test
+  void over_https_it_sends_hsts_and_secure_cookies() throws Exception {
+    HttpResponse<String> page =
+        HttpClient.newHttpClient()
+            .send(
+                HttpRequest.newBuilder(service.api().resolve("/sign-in")).build(),
+                HttpResponse.BodyHandlers.ofString());
+    assertEquals(
+        List.of("max-age=31536000; includeSubDomains"),
+        page.headers().allValues("Strict-Transport-Security"));
+    String cookie = page.headers().firstValue("Set-Cookie").orElse("");
+    assertTrue(cookie.matches("__Host-candour-form=[0-9a-f]+;.*; SameSite=Lax; Secure"), cookie);
+  }
+
+  @Test
+  void sign_in_is_rate_limited_per_client_ip_behind_the_proxy() throws Exception {
+    assertEquals(403, signsIn("203.0.113.7"));
+    int last = 0;
+    for (int i = 0; i < 400 && last != 429; i++) {
+      last = signsIn("198.51.100.1, 203.0.113.7");
+    }
+    assertEquals(429, last);
+    assertEquals(403, signsIn("203.0.113.8"));
+    // on a slow machine the limit may have refilled by one
+    int behind = signsIn("203.0.113.8, 203.0.113.7");
+    assertEquals(429, behind == 429 ? behind : signsIn("203.0.113.8, 203.0.113.7"));
+  }
+
+  /** Posts without the CSRF token, so that the sign-in is always refused. */
+  private int signsIn(String forwarded) throws Exception {
+    return HTTP.send(
+            HttpRequest.newBuilder(service.api().resolve("/sign-in"))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .header("X-Forwarded-For", forwarded)
+                .POST(HttpRequest.BodyPublishers.ofString("person=x"))
+                .build(),
+            HttpResponse.BodyHandlers.discarding())
+        .statusCode();
+  }
+
+  /** Requesting an inaccessible partnership causes a write, because the attempt is logged. */
+  @Test
+  void while_the_database_is_read_only_the_service_is_not_ready_and_says_when_to_retry()
+      throws Exception {
+    assertEquals(200, asked("/health/ready").statusCode());
+    service.database().writable(false);
+    try {
+      assertEquals(503, asked("/health/ready").statusCode());
+      assertEquals(200, asked("/health/live").statusCode());
+      HttpResponse<String> answer = asked("/api/partnerships/dudley");
+      assertEquals(503, answer.statusCode(), answer.body());
+      assertEquals("5", answer.headers().firstValue("Retry-After").orElse(""));
+      assertTrue(answer.body().contains("/api/problems/away"), answer.body());
+    } finally {
+      service.database().writable(true);
+    }
+    assertEquals(404, asked("/api/partnerships/dudley").statusCode());
+    assertEquals(200, asked("/health/ready").statusCode());
+  }
+
+  /** Even the user's session cannot be looked up. */
+  @Test
+  void while_the_database_hangs_a_form_waits_on_the_page_and_users_stay_signed_in()
+      throws Exception {
+    HttpRequest form =
+        HttpRequest.newBuilder(
+                service
+                    .api()
+                    .resolve(
+                        "/p/" + ProductionLikeService.PARTNERSHIP + "/people/retention?who=ann"))
+            .header("Cookie", "__Host-candour=" + Secret.generate().value())
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .timeout(Duration.ofSeconds(15))
+            .POST(HttpRequest.BodyPublishers.ofString("reason=An+hour+of+writing"))
+            .build();
+    try (Connection owner = service.database().asOwner();
+        Statement hanging = owner.createStatement()) {
+      hanging.execute("lock tables sign_in_session write");
+      HttpResponse<String> page = HTTP.send(form, HttpResponse.BodyHandlers.ofString());
+      assertEquals(503, page.statusCode(), page.body());
+      assertEquals("5", page.headers().firstValue("Retry-After").orElse(""));
+      assertTrue(page.body().contains("name=\"reason\" value=\"An hour of writing\""), page.body());
+      assertTrue(page.body().contains("Send it again"), page.body());
+    }
+    assertEquals(303, HTTP.send(form, HttpResponse.BodyHandlers.discarding()).statusCode());
+  }
+
+  private HttpResponse<String> asked(String path) throws Exception {
+    return HTTP.send(
+        HttpRequest.newBuilder(service.api().resolve(path))
+            .header("Authorization", "Bearer " + service.operatorsToken())
+            .build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  @Test
+  void there_are_no_demo_users() throws Exception {
+    URI people = service.api().resolve("/sign-in/people");
+    HttpResponse<String> answer =
+        HttpClient.newHttpClient()
+            .send(HttpRequest.newBuilder(people).build(), HttpResponse.BodyHandlers.ofString());
+    assertFalse(answer.statusCode() == 200 && !answer.body().isBlank(), answer.body());
+    assertEquals(
+        Set.of(
+            ProductionLikeService.OPERATOR,
+            ProductionLikeService.LEAVER,
+            ProductionLikeService.NEIGHBOURS_OPERATOR),
+        // InvitedAddressIT shares the service, and its people have ids that start with "invited".
+        Set.copyOf(
+            service
+                .database()
+                .query("select person from person where person not like 'invited%'")));
+  }
+
+  // --- startup ---
+
+  @Test
+  void a_restart_changes_nothing_and_never_causes_an_error_response()
+      throws SQLException, InterruptedException {
+    Map<String, String> before = service.database().contents();
+    List<String> rights = grants();
+    Set<Integer> meanwhile = answersUntil(CompletableFuture.runAsync(service::restart));
+    assertEquals(before, service.database().contents());
+    assertEquals(rights, grants());
+    operator.get(OURS, "Desk");
+    meanwhile.remove(200);
+    assertEquals(Set.of(503), meanwhile, "a proxy passes any other answer on to people");
+  }
+
+  private Set<Integer> answersUntil(CompletableFuture<Void> over) throws InterruptedException {
+    HttpRequest page =
+        HttpRequest.newBuilder(service.api().resolve("/api/problems/refused")).build();
+    HttpClient http = HttpClient.newHttpClient();
+    Set<Integer> answers = new HashSet<>();
+    while (!over.isDone()) {
+      try {
+        answers.add(http.send(page, HttpResponse.BodyHandlers.discarding()).statusCode());
+      } catch (IOException nobodyListens) {
+        // a proxy would try another node
+      }
+      Thread.sleep(100);
+    }
+    over.join();
+    return answers;
+  }
+
+  @Test
+  void a_demonstration_asked_for_beside_it_does_not_start() throws SQLException {
+    Map<String, String> before = service.database().contents();
+    Map<String, String> asked = new HashMap<>(service.settings());
+    asked.put("CANDOUR_DEMONSTRATION", "true");
+    Path home = Path.of("target/it", "beside-" + UUID.randomUUID());
+    String output =
+        assertThrows(
+                IllegalStateException.class,
+                () -> RunningService.start(home, RunningService.freePort(), asked).close())
+            .getMessage();
+    assertTrue(
+        output.contains(
+            "A demonstration lets anyone sign in as anyone, so it does not start while"
+                + " candour.db.url is set. Remove candour.demonstration, or start it without"
+                + " that."),
+        output);
+    assertEquals(before, service.database().contents());
+  }
+
+  // --- the runtime user's grants ---
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "update journal_entry set place = place",
+        "delete from journal_entry",
+        "truncate table journal_entry",
+        "drop table journal_entry",
+        "update framework set version = version",
+        "delete from personal_value",
+        "select * from flyway_schema_history",
+        "create table extra (id int)"
+      })
+  void the_database_refuses_the_runtime_user(String sql) throws SQLException {
+    try (Connection runtime = service.database().asRuntimeUser();
+        Statement statement = runtime.createStatement()) {
+      SQLException refused = assertThrows(SQLException.class, () -> statement.execute(sql));
+      assertEquals("42000", refused.getSQLState(), refused::toString);
+      assertTrue(refused.getMessage().contains("denied"), refused::toString);
+    }
+  }
+
+  @Test
+  void the_runtime_user_is_granted_table_by_table() throws SQLException {
+    List<String> rights = grants();
+    assertTrue(rights.contains("journal_entry INSERT"), rights::toString);
+    assertTrue(rights.contains("journal_entry SELECT"), rights::toString);
+    assertFalse(rights.contains("journal_entry UPDATE"), rights::toString);
+    assertEquals(
+        List.of("USAGE"),
+        asRuntimeUser(
+            "select privilege_type from information_schema.user_privileges union all"
+                + " select privilege_type from information_schema.schema_privileges"
+                + " where table_schema = database()"));
+  }
+
+  private List<String> grants() throws SQLException {
+    return asRuntimeUser(
+        "select concat(table_name, ' ', privilege_type) from information_schema.table_privileges"
+            + " where table_schema = database() order by 1");
+  }
+
+  private List<String> asRuntimeUser(String sql) throws SQLException {
+    try (Connection runtime = service.database().asRuntimeUser()) {
+      return ExternalDatabaseFixture.firstColumn(runtime, sql);
+    }
+  }
+}

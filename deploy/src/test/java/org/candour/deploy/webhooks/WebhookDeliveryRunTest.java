@@ -1,0 +1,256 @@
+package org.candour.deploy.webhooks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.crypto.PartnershipKeys;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.webhooks.SsrfGuard;
+import org.candour.application.webhooks.WebhookOutbox;
+import org.candour.application.webhooks.WebhookSecret;
+import org.candour.application.webhooks.WebhookService;
+import org.candour.application.webhooks.WebhooksView;
+import org.candour.deploy.admin.InitialAppointment;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The webhook receiver is a local server that the test starts. */
+@Tag("database")
+@DisplayName("A webhook delivery run")
+class WebhookDeliveryRunTest {
+  private static final Instant NOW = Instant.parse("2026-06-01T09:00:00Z");
+  private static final PartnershipId KENT = new PartnershipId("kent");
+  private static final PersonId HANNAH = new PersonId("hannah");
+  private static final TenantUser WHO = new TenantUser(KENT, HANNAH);
+  private static final URI SERVICE = URI.create("https://candour.example.org");
+  private static final PartnershipKeys KEYS = new PartnershipKeys(ByteString.of(new byte[32]));
+  private static final SsrfGuard ALLOWING = WebhookConfig.ssrfGuard("localhost, 127.0.0.1");
+  private static final int CASES = 10;
+
+  private static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  private static WebhookService service(InstallationFixture own, Instant now, SsrfGuard network) {
+    return new WebhookService(
+        own.store(),
+        new ReferenceDataCache(InstallationFixture.TEXTS),
+        InstantSource.fixed(now),
+        KEYS,
+        network);
+  }
+
+  private static WebhookHttpClient request(SsrfGuard network) {
+    return new WebhookHttpClient(
+        network, (SSLSocketFactory) SSLSocketFactory.getDefault(), Duration.ofSeconds(2));
+  }
+
+  private static void runJob(InstallationFixture own, Instant now, SsrfGuard network) {
+    WebhookOutbox outgoing =
+        new WebhookOutbox(
+            own.store(),
+            new ReferenceDataCache(InstallationFixture.TEXTS),
+            InstantSource.fixed(now),
+            KEYS);
+    new WebhookDeliveryRun(outgoing, request(network), SERVICE).deliver(List.of(KENT));
+  }
+
+  private static void refer(InstallationFixture own, int number) {
+    done(
+        own.at(NOW.plusSeconds(number))
+            .cases()
+            .refer(
+                WHO,
+                new Command.Refer(
+                    "rapid-review",
+                    "county-council",
+                    Map.of("panel-notified", new Value.YesNo(true)),
+                    Map.of(
+                        "national-reference", new Value.Text("N-1"),
+                        "initial-assessment", new Value.Text("A fall."))),
+                CommandOptions.now()));
+  }
+
+  @Test
+  void on_two_nodes_delivers_each_change_once_and_signed_even_after_a_days_outage()
+      throws Exception {
+    try (FakeWebhookReceiver server = FakeWebhookReceiver.start();
+        InstallationFixture own = InstallationFixture.start()) {
+      server.respondWith(503);
+      PartnershipProvisioner opening =
+          new PartnershipProvisioner(
+              own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
+      opening.open(KENT);
+      opening.appoint(
+          KENT,
+          List.of(
+              InitialAppointment.ofPost(
+                  HANNAH, "Hannah Frost", "county-council", "partnership-manager")));
+      Command.TellProgram tell =
+          new Command.TellProgram(server.url().toString(), Set.of("case-referred"));
+      assertInstanceOf(
+          Outcome.Refused.class,
+          service(own, NOW, WebhookConfig.ssrfGuard("")).execute(WHO, tell, CommandOptions.now()));
+      WebhooksView set = done(service(own, NOW, ALLOWING).execute(WHO, tell, CommandOptions.now()));
+      WebhookSecret first = set.made().orElseThrow().secret();
+      for (int i = 0; i < CASES; i++) {
+        refer(own, i);
+      }
+      runJob(own, NOW.plusSeconds(60), ALLOWING);
+      assertEquals(1, server.received().size(), "a server that cannot now is left alone");
+      server.respondWith(204);
+      WebhookSecret second =
+          done(service(own, NOW.plusSeconds(90), ALLOWING)
+                  .execute(
+                      WHO,
+                      new Command.RenewCallbackSecret(set.programs().get(0).callback()),
+                      CommandOptions.now()))
+              .made()
+              .orElseThrow()
+              .secret();
+      Instant later = NOW.plus(Duration.ofHours(20));
+      ExecutorService nodes = Executors.newFixedThreadPool(2);
+      Callable<Boolean> node =
+          () -> {
+            runJob(own, later, ALLOWING);
+            return true;
+          };
+      for (Future<Boolean> future : nodes.invokeAll(List.of(node, node))) {
+        assertTrue(future.get());
+      }
+      nodes.shutdown();
+      runJob(own, later.plusSeconds(60), ALLOWING);
+      List<FakeWebhookReceiver.ReceivedRequest> all =
+          server.received().subList(1, server.received().size());
+      assertEquals(CASES + 1, all.size(), "the first message, and each referral");
+      assertEquals(
+          CASES + 1,
+          all.stream()
+              .map(receivedRequest -> receivedRequest.header("webhook-id"))
+              .distinct()
+              .count());
+      for (FakeWebhookReceiver.ReceivedRequest told : all) {
+        long second1970 = Long.parseLong(told.header("webhook-timestamp"));
+        String id = told.header("webhook-id");
+        assertEquals(
+            second.sign(id, second1970, told.body())
+                + " "
+                + first.sign(id, second1970, told.body()),
+            told.header("webhook-signature"));
+        JsonNode body = new ObjectMapper().readTree(told.body());
+        assertEquals(id, body.path("id").asText());
+        assertTrue(body.path("link").asText().startsWith(SERVICE + "/api/partnerships/kent/"));
+      }
+      assertEquals(0, service(own, later, ALLOWING).failed(WHO));
+      refer(own, CASES);
+      runJob(own, later.plusSeconds(120), WebhookConfig.ssrfGuard(""));
+      assertEquals(CASES + 2, server.received().size(), "nothing goes where it is allowed no more");
+      WebhooksView left = service(own, later, ALLOWING).view(WHO).orElseThrow();
+      assertTrue(left.notTold().get(0).why().contains("own network"), left::toString);
+      assertEquals(1, service(own, later, ALLOWING).failed(WHO));
+    }
+  }
+
+  @Test
+  void checks_the_resolved_address_when_it_connects() throws Exception {
+    try (ServerSocket here = listening()) {
+      URI named = URI.create("http://localhost:" + here.getLocalPort() + "/told");
+      assertThrows(
+          WebhookHttpClient.PrivateAddressException.class,
+          () -> request(WebhookConfig.ssrfGuard("127.0.0.1")).post(named, Map.of(), "{}"));
+      here.setSoTimeout(300);
+      assertThrows(SocketTimeoutException.class, here::accept, "not even a connection was made");
+    }
+  }
+
+  private static ServerSocket listening() throws IOException {
+    return new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+  }
+
+  @Test
+  void follows_no_redirect() throws Exception {
+    try (FakeWebhookReceiver server = FakeWebhookReceiver.start()) {
+      server.respondWith(302);
+      assertEquals(302, request(ALLOWING).post(server.url(), Map.of(), "{}"));
+      assertEquals(1, server.received().size());
+    }
+  }
+
+  @Test
+  void times_out_on_a_receiver_that_responds_byte_by_byte() throws Exception {
+    try (ServerSocket here = listening()) {
+      URI slow = URI.create("http://127.0.0.1:" + here.getLocalPort() + "/told");
+      Thread program = new Thread(() -> answerSlowly(here), "slow program");
+      program.start();
+      long begun = System.nanoTime();
+      assertThrows(IOException.class, () -> request(ALLOWING).post(slow, Map.of(), "{}"));
+      assertTrue(Duration.ofNanos(System.nanoTime() - begun).toSeconds() < 5);
+      program.join();
+    }
+  }
+
+  private static void answerSlowly(ServerSocket here) {
+    try (Socket caller = here.accept()) {
+      for (int letter = 0; letter < 100; letter++) {
+        caller.getOutputStream().write('H');
+        Thread.sleep(100);
+      }
+    } catch (IOException gone) {
+      // the client timed out
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Test
+  void trusts_only_a_certificate_for_the_exact_host() throws Exception {
+    SSLContext certified = FakeWebhookReceiver.certified("localhost");
+    try (FakeWebhookReceiver server = FakeWebhookReceiver.encrypted(certified)) {
+      WebhookHttpClient trusting =
+          new WebhookHttpClient(ALLOWING, certified.getSocketFactory(), Duration.ofSeconds(5));
+      URI right = URI.create("https://localhost:" + server.port() + "/told?key=a");
+      URI other = URI.create("https://127.0.0.1:" + server.port() + "/told");
+      assertEquals(200, trusting.post(right, Map.of("webhook-id", "m1"), "{}"));
+      assertEquals("/told?key=a", server.received().get(0).path());
+      assertThrows(IOException.class, () -> trusting.post(other, Map.of(), "{}"));
+      assertThrows(IOException.class, () -> request(ALLOWING).post(right, Map.of(), "{}"));
+      assertEquals(1, server.received().size());
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package org.candour.application;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import org.candour.application.casemigration.DryRunExecutor;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredPartnership;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Runs user-initiated work in the background: policy dry runs and case migrations.
+ *
+ * <p>Work is done in batches, by one node at a time. Each batch is committed, so any node can
+ * resume from there.
+ */
+@ApplicationScoped
+public class BackgroundWork {
+  /** Batch sizes, in cases, for dry runs and for case migrations. */
+  private static final int TRIAL_BATCH_SIZE = 500;
+
+  private static final int MIGRATION_BATCH_SIZE = 25;
+
+  /** How long before another node takes over if this one stops part-way. */
+  private static final Duration LEASE = Duration.ofSeconds(30);
+
+  private final Casework casework;
+  private final Store store;
+  private final DryRunExecutor trials;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected BackgroundWork() {
+    this.casework = null;
+    this.store = null;
+    this.trials = null;
+  }
+
+  @Inject
+  public BackgroundWork(
+      Casework casework,
+      Store store,
+      ReferenceDataCache policies,
+      PolicyTextService texts,
+      InstantSource clock) {
+    this.casework = casework;
+    this.store = store;
+    this.trials = new DryRunExecutor(store, policies, texts, clock);
+  }
+
+  /** Returns the partnerships in which work was started on this node since the last call. */
+  public Set<PartnershipId> takeTriggered() {
+    return casework.backgroundWorkTrigger().take();
+  }
+
+  /** Returns every partnership, to pick up work left by another node or before a restart. */
+  public List<PartnershipId> allPartnerships() {
+    return store.inTransactionWithRetry(
+        tx -> tx.partnerships().all().stream().map(StoredPartnership::id).toList());
+  }
+
+  /**
+   * Runs the next batch for a partnership.
+   *
+   * @param node the name of this node
+   * @return whether this node has more work to do for the partnership
+   */
+  public boolean runNextBatch(PartnershipId partnership, String node) {
+    String lease = "behind-" + partnership.value();
+    boolean leaseAcquired =
+        store.inTransactionWithRetry(tx -> tx.leases().tryLease(lease, node, LEASE));
+    boolean moreWork =
+        leaseAcquired
+            && (trials.runNextBatch(partnership, TRIAL_BATCH_SIZE)
+                || casework.moves().migrateNextBatch(partnership, MIGRATION_BATCH_SIZE));
+    if (leaseAcquired && !moreWork) {
+      store.inTransactionWithRetry(tx -> tx.leases().tryLease(lease, node, Duration.ZERO));
+    }
+    return moreWork;
+  }
+}

@@ -1,0 +1,82 @@
+package org.candour.application;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.candour.application.request.Clocks;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.CaseAccessProjection;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Store;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.Engine;
+
+/**
+ * Backfills the case access projection from the journals, in small batches of one transaction each.
+ */
+record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSource clock) {
+  private static final int BATCH_SIZE = 50;
+
+  /** Builds the access rows of cases that have none, and returns the number of cases. */
+  int backfillAccess(PartnershipId partnership) {
+    int done = 0;
+    List<String> before = List.of();
+    for (; ; ) {
+      List<String> cases =
+          store.inTransactionWithRetry(
+              tx -> {
+                List<String> missing = tx.parties().casesWithoutParties(partnership, BATCH_SIZE);
+                rebuild(partnership, missing, tx);
+                return missing;
+              });
+      if (cases.isEmpty() || cases.equals(before)) {
+        return done;
+      }
+      done += cases.size();
+      before = cases;
+    }
+  }
+
+  /** Fills in the subject of cases stored without one, and returns the number of cases. */
+  int backfillSubjects(PartnershipId partnership) {
+    int done = 0;
+    for (; ; ) {
+      int named =
+          store.inTransactionWithRetry(
+              tx -> {
+                Instant now = Clocks.now(clock, partnership, tx);
+                PartnershipData data = new PartnershipData(partnership, tx, policies, now);
+                List<CaseRow> rows = tx.cases().withoutProjectedSubject(partnership, BATCH_SIZE);
+                for (CaseRow row : rows) {
+                  tx.cases()
+                      .updateSubject(
+                          partnership,
+                          row.id(),
+                          CaseSubject.of(data.caseFile(row, now).assessment().facts()));
+                }
+                return rows.size();
+              });
+      if (named == 0) {
+        return done;
+      }
+      done += named;
+    }
+  }
+
+  void rebuild(PartnershipId partnership, List<String> cases, Store.Tx tx) {
+    Instant now = Clocks.now(clock, partnership, tx);
+    PartnershipData data = new PartnershipData(partnership, tx, policies, now);
+    for (String id : cases) {
+      PartnershipData.Loaded file = data.caseFile(id, now);
+      tx.parties()
+          .replace(
+              partnership,
+              id,
+              CaseAccessProjection.of(
+                  Engine.parties(file.caseFile(), file.assessment()),
+                  Engine.access(file.caseFile())));
+    }
+  }
+}

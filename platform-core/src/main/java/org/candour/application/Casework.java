@@ -1,0 +1,208 @@
+package org.candour.application;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.candour.application.access.AccessService;
+import org.candour.application.actions.ActionService;
+import org.candour.application.audittrail.AuditTrailService;
+import org.candour.application.audittrail.ErasureCleanup;
+import org.candour.application.calendar.ClosureService;
+import org.candour.application.casemigration.BackgroundWorkTrigger;
+import org.candour.application.casemigration.CaseMigrationService;
+import org.candour.application.casemigration.DryRunService;
+import org.candour.application.cases.CaseService;
+import org.candour.application.erasure.ErasureService;
+import org.candour.application.letters.LetterService;
+import org.candour.application.mail.MailService;
+import org.candour.application.meetings.DutyService;
+import org.candour.application.meetings.MeetingService;
+import org.candour.application.minutes.MinutesService;
+import org.candour.application.notes.NoteService;
+import org.candour.application.people.InvitationAcceptance;
+import org.candour.application.people.PeopleService;
+import org.candour.application.policy.DraftService;
+import org.candour.application.policy.PolicyUpdateService;
+import org.candour.application.policy.SetupTaskService;
+import org.candour.application.policy.TemplateService;
+import org.candour.application.policy.VersionService;
+import org.candour.application.reminders.NoticeService;
+import org.candour.application.reminders.ReminderService;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.retention.RetentionService;
+import org.candour.application.returns.ReturnService;
+import org.candour.application.scrutiny.ScrutinyService;
+import org.candour.application.store.Store;
+import org.candour.application.subjectaccess.SubjectAccessService;
+import org.candour.application.worklist.ListService;
+
+/**
+ * Facade over the application services, grouped by feature.
+ *
+ * <p>Every call names the partnership. The caller's permissions come from their appointments, which
+ * are read in the same transaction.
+ */
+@ApplicationScoped
+public class Casework {
+  private final CommandRunner runner;
+  private final QueryRunner queries;
+  private final BackgroundWorkTrigger errands = new BackgroundWorkTrigger();
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected Casework() {
+    this.runner = null;
+    this.queries = null;
+  }
+
+  @Inject
+  public Casework(Store store, ReferenceDataCache policies, InstantSource clock) {
+    this.runner = new CommandRunner(store, policies, clock);
+    this.queries = new QueryRunner(store, policies, clock);
+  }
+
+  /** Returns the current time on the application clock. */
+  public Instant now() {
+    return queries.now();
+  }
+
+  public PartnershipService partnerships() {
+    return new PartnershipService(queries);
+  }
+
+  public ListService lists() {
+    return new ListService(queries);
+  }
+
+  public CaseService cases() {
+    return new CaseService(runner, queries);
+  }
+
+  public AccessService access() {
+    return new AccessService(runner, queries);
+  }
+
+  public MeetingService meetings() {
+    return new MeetingService(runner, queries);
+  }
+
+  public MinutesService minutes() {
+    return new MinutesService(runner, queries);
+  }
+
+  public DutyService duties() {
+    return new DutyService(runner, queries);
+  }
+
+  public PeopleService people() {
+    return new PeopleService(runner, queries);
+  }
+
+  public InvitationAcceptance invitationAcceptance() {
+    return new InvitationAcceptance(runner);
+  }
+
+  public MailService mail() {
+    return new MailService(runner, queries);
+  }
+
+  public ReminderService reminders() {
+    return new ReminderService(queries);
+  }
+
+  /** Returns the service that emails the notices required by the policy. */
+  public NoticeService notices() {
+    return new NoticeService(queries);
+  }
+
+  /** Returns the service for agency returns. */
+  public ReturnService returns() {
+    return new ReturnService(runner, queries);
+  }
+
+  /** Returns the service for the actions that follow reviews. */
+  public ActionService actions() {
+    return new ActionService(runner, queries);
+  }
+
+  /** Returns the service for users' private notes. */
+  public NoteService notes() {
+    return new NoteService(queries);
+  }
+
+  /** Subject access requests. */
+  public SubjectAccessService subjectAccess() {
+    return new SubjectAccessService(queries);
+  }
+
+  public LetterService letters() {
+    return new LetterService(queries);
+  }
+
+  public ClosureService closures() {
+    return new ClosureService(runner, queries);
+  }
+
+  public SetupTaskService setupTasks() {
+    return new SetupTaskService(queries);
+  }
+
+  public DraftService drafts() {
+    return new DraftService(runner, queries);
+  }
+
+  public VersionService versions() {
+    return new VersionService(runner, queries);
+  }
+
+  /** Returns the service for the bundled policy templates. */
+  public TemplateService templates() {
+    return new TemplateService(queries);
+  }
+
+  /** The offer of a newer bundled version of a partnership's framework. */
+  public PolicyUpdateService policyUpdates() {
+    return new PolicyUpdateService(queries);
+  }
+
+  public ScrutinyService scrutiny() {
+    return new ScrutinyService(runner, queries);
+  }
+
+  /** Returns the service for dry runs of a policy against open cases. */
+  public DryRunService trials() {
+    return new DryRunService(queries, errands);
+  }
+
+  /** Returns the service that migrates cases to another policy version. */
+  public CaseMigrationService moves() {
+    return new CaseMigrationService(runner, queries, errands);
+  }
+
+  /** Returns the trigger for newly queued background work. */
+  BackgroundWorkTrigger backgroundWorkTrigger() {
+    return errands;
+  }
+
+  /** What is stored, and erasing chosen parts of it. */
+  public ErasureService erasure() {
+    return new ErasureService(runner, queries);
+  }
+
+  /** Completes erasures in the background. */
+  public ErasureCleanup erasureCleanup() {
+    return new ErasureCleanup(runner, queries);
+  }
+
+  /** Returns the service for retention periods and holds. */
+  public RetentionService retention() {
+    return new RetentionService(runner, queries);
+  }
+
+  public AuditTrailService record() {
+    return new AuditTrailService(queries);
+  }
+}

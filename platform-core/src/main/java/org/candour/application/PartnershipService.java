@@ -1,0 +1,69 @@
+package org.candour.application;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredFramework;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+
+/** Queries for partnerships and a user's roles in them. */
+public record PartnershipService(QueryRunner queries) {
+
+  /** Returns the partnerships in which the person has a role today. */
+  public List<ListRows.Membership> of(PersonId person) {
+    return queries
+        .store()
+        .inTransactionWithRetry(tx -> tx.appointments().partnershipsOf(person))
+        .stream()
+        .flatMap(partnership -> queries.resolveCaller(new TenantUser(partnership, person)).stream())
+        .map(d -> new ListRows.Membership(d.who().partnership().value(), d.framework().name()))
+        .toList();
+  }
+
+  /** Returns the user's roles in a partnership today, or empty if they have none. */
+  public Optional<Caller> caller(TenantUser who) {
+    return queries.read(who, RequestContext::caller);
+  }
+
+  /**
+   * Like {@link #caller}, but for a user who did not make the request, so no refusal is logged if
+   * they have no role.
+   */
+  public Optional<Caller> resolveCaller(TenantUser who) {
+    return queries.resolveCaller(who);
+  }
+
+  /**
+   * Returns the published versions of the partnership's framework, oldest first, excluding
+   * withdrawn ones.
+   */
+  public List<StoredFramework> frameworks(TenantUser who) {
+    return queries.read(who, PartnershipService::frameworks).orElse(List.of());
+  }
+
+  private static List<StoredFramework> frameworks(RequestContext request) {
+    Store.Partnerships partnerships = request.tx().partnerships();
+    Set<Integer> withdrawn = partnerships.withdrawn(request.partnership());
+    return partnerships.frameworks(request.partnership()).stream()
+        .filter(storedFramework -> !withdrawn.contains(storedFramework.version()))
+        .toList();
+  }
+
+  /**
+   * Backfills the access and subject projections for cases that were opened before those
+   * projections existed.
+   */
+  public int backfillCaseProjections(PartnershipId partnership) {
+    CaseAccessBackfill missing =
+        new CaseAccessBackfill(
+            queries.store().withLongTimeout(), queries.policies(), queries.clock());
+    return missing.backfillAccess(partnership) + missing.backfillSubjects(partnership);
+  }
+}

@@ -1,0 +1,118 @@
+package org.candour.application.access;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.ReadKind;
+import org.candour.domain.rule.Reason;
+
+/** Views and changes who has access to a case. Only the view discloses case content. */
+public record AccessService(CommandRunner runner, QueryRunner queries) {
+
+  /** Acknowledges an access request without revealing whether the case exists. */
+  public record RequestAccepted() {}
+
+  /**
+   * The result of an access command.
+   *
+   * @param open whether the caller still has access to the case
+   */
+  public record AccessResult(String reference, boolean open) {}
+
+  /**
+   * Returns who has access to a case. Empty for users who can neither decide requests nor declare
+   * conflicts of interest for others.
+   */
+  public Optional<AccessView> view(TenantUser who, String reference) {
+    return queries.ofCase(
+        who,
+        ReadKind.ACCESS,
+        reference,
+        (request, opened) ->
+            entries(new CommandContext(request, CommandOptions.now())).view(opened));
+  }
+
+  /**
+   * Returns every agency with its possible contacts for a case, and no other case content. Empty
+   * unless the caller is in the business unit, which sets the contacts.
+   */
+  public List<AccessView.AgencyRepresentatives> contacts(TenantUser who, String reference) {
+    return queries
+        .read(
+            who,
+            request ->
+                request
+                    .open(reference)
+                    .filter(opened -> request.caller().runs())
+                    .map(opened -> new AgencyRepresentativeViewBuilder(request, opened).all())
+                    .orElse(List.of()))
+        .orElse(List.of());
+  }
+
+  /**
+   * Requests access to a case by reference. The response is the same whether or not the case
+   * exists.
+   */
+  public Outcome<RequestAccepted> requestAccess(
+      TenantUser who, String reference, String reason, CommandOptions terms) {
+    if (reason.isBlank()) {
+      return queries.read(who, RequestContext::caller).isEmpty()
+          ? new Outcome.NotFound<>("partnership")
+          : new Outcome.Refused<>(List.of(Reason.input("reason", "Give the reason why you ask.")));
+    }
+    return runner.write(
+        who,
+        new Command.AskAccess(reference, reason),
+        terms,
+        Optional.empty(),
+        change -> {
+          // ignore the caller's options, or a refusal would reveal that the case exists
+          entries(new CommandContext(change.request(), CommandOptions.now()))
+              .requestAccess(reference.strip(), reason);
+          return new CommandRunner.Written<>(new RequestAccepted(), reference.strip());
+        },
+        where -> new Outcome.Done<>(new RequestAccepted()));
+  }
+
+  /** Executes an access command on a case. */
+  public Outcome<AccessResult> execute(
+      TenantUser who, String reference, Command.OnAccess command, CommandOptions terms) {
+    return runner.write(
+        who,
+        command,
+        terms,
+        Optional.of(reference),
+        change -> {
+          RequestContext.OpenedCase opened =
+              change
+                  .request()
+                  .open(reference)
+                  .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+          AccessCommandHandler.Result result = entries(change).handle(opened, command);
+          return new CommandRunner.Written<>(
+              new AccessResult(result.row().reference(), result.open()), result.row().reference());
+        },
+        where -> new Outcome.Done<>(new AccessResult(where, hasAccess(who, where))));
+  }
+
+  private static AccessCommandHandler entries(CommandContext change) {
+    return new AccessCommandHandler(new CaseCommandHandler(change));
+  }
+
+  /**
+   * Returns whether the user has access to a case. Nothing is disclosed, so nothing is written to
+   * the access log.
+   */
+  public boolean hasAccess(TenantUser who, String reference) {
+    return queries.read(who, request -> request.open(reference).isPresent()).orElse(false);
+  }
+}

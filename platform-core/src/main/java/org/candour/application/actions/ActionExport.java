@@ -1,0 +1,55 @@
+package org.candour.application.actions;
+
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import org.candour.document.xlsx.SpreadsheetColumn;
+import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.engine.assessment.ActionStatus.Update;
+
+/** Exports actions as a spreadsheet. */
+public record ActionExport(List<ActionView> actions, LocalDate today)
+    implements SpreadsheetWriter.Content {
+  private static final List<SpreadsheetColumn> COLUMNS =
+      List.of(
+          SpreadsheetColumn.text("Case", 16),
+          SpreadsheetColumn.text("Type of review", 24),
+          SpreadsheetColumn.text("Recommendation", 45),
+          SpreadsheetColumn.text("Action", 9),
+          SpreadsheetColumn.text("What is to be done", 45),
+          SpreadsheetColumn.text("Owner", 28),
+          SpreadsheetColumn.day("Last day"),
+          SpreadsheetColumn.text("How it stands", 20),
+          SpreadsheetColumn.text("Overdue", 10),
+          SpreadsheetColumn.text("What was done, and what changed", 60),
+          SpreadsheetColumn.day("Said on"),
+          SpreadsheetColumn.text("Evidence", 40));
+
+  @Override
+  public void writeTo(SpreadsheetWriter book) throws IOException {
+    book.sheet("Actions", COLUMNS, this::all);
+  }
+
+  private void all(SpreadsheetWriter.Sheet sheet) throws IOException {
+    for (ActionView actionView : actions) {
+      sheet.row(
+          actionView.reference(),
+          actionView.came().stream().findFirst().orElse(""),
+          actionView.recommendation().orElse(""),
+          actionView.number(),
+          actionView.action().what().words(),
+          actionView.whose(),
+          actionView.action().by(),
+          actionView.action().state().words(),
+          actionView.action().isOverdue(today) ? "Yes" : "No",
+          actionView.latestReport(),
+          actionView
+              .action()
+              .progress()
+              .map(Update::when)
+              .<Object>map(when -> when.day())
+              .orElse(""),
+          String.join("\n", actionView.evidence()));
+    }
+  }
+}

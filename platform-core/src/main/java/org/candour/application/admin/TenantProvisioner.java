@@ -1,0 +1,39 @@
+package org.candour.application.admin;
+
+import java.time.Instant;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredCalendar;
+import org.candour.application.store.StoredFramework;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/** Creates a new partnership's initial rows: the partnership, its framework and its calendar. */
+public final class TenantProvisioner {
+  private TenantProvisioner() {}
+
+  /** Creates the partnership with this framework text and a calendar with no closures. */
+  public static void open(
+      Store.Tx tx, PartnershipId partnership, Framework framework, ByteString text, Instant now) {
+    open(tx, partnership, framework, text, ByteString.utf8(""), now);
+  }
+
+  /** Creates the partnership with this framework text and these closures. */
+  public static void open(
+      Store.Tx tx,
+      PartnershipId partnership,
+      Framework framework,
+      ByteString text,
+      ByteString closures,
+      Instant now) {
+    tx.partnerships().open(partnership, framework.name(), now);
+    tx.partnerships().publish(partnership, toStored(framework, text, now));
+    tx.partnerships().saveCalendar(partnership, new StoredCalendar(1, now, closures));
+  }
+
+  /** Converts a framework's text to its stored form. */
+  public static StoredFramework toStored(Framework framework, ByteString text, Instant now) {
+    return new StoredFramework(
+        framework.version(), framework.inForceFrom(), text, text.sha256(), now);
+  }
+}

@@ -1,0 +1,324 @@
+package org.candour.application.admin.sandbox;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.admin.TenantProvisioner;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.policy.DraftView;
+import org.candour.application.request.Caller;
+import org.candour.application.request.Clocks;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.store.PersonRow;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredCalendar;
+import org.candour.application.store.StoredFramework;
+import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.opening.SandboxPolicyRef;
+import org.candour.application.store.opening.SandboxRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.proof.ByteString;
+
+/**
+ * Creates sandboxes, advances their clocks and tracks which demo user each user acts as. Any user
+ * with a role in a partnership may enter its sandbox, where they have only the identity of that
+ * demo user.
+ */
+@ApplicationScoped
+public class SandboxService {
+  /** The offset back from a deadline, which falls at midnight, to the morning of its last day. */
+  private static final Duration LAST_MORNING = Duration.ofHours(15);
+
+  private final Store store;
+  private final PolicyTextService texts;
+  private final Casework casework;
+  private final InitialAppointmentService first;
+  private final RecurringDutyProjector recurringDuties;
+  private final InstantSource clock;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected SandboxService() {
+    this.store = null;
+    this.texts = null;
+    this.casework = null;
+    this.first = null;
+    this.recurringDuties = null;
+    this.clock = null;
+  }
+
+  @Inject
+  public SandboxService(
+      Store store,
+      PolicyTextService texts,
+      Casework casework,
+      InitialAppointmentService first,
+      RecurringDutyProjector round,
+      InstantSource clock) {
+    this.store = store;
+    this.texts = texts;
+    this.casework = casework;
+    this.first = first;
+    this.recurringDuties = round;
+    this.clock = clock;
+  }
+
+  /** Returns the partnership's open sandbox, if any. */
+  public Optional<SandboxRow> of(PartnershipId partnership) {
+    return store
+        .inTransactionWithRetry(tx -> tx.sandboxes().newest(partnership))
+        .filter(sandboxRow -> !sandboxRow.closed());
+  }
+
+  /**
+   * Creates a sandbox from the version in force. The caller must run the partnership. Any earlier
+   * sandbox is left unchanged but is no longer linked from the pages.
+   */
+  public Outcome<PartnershipId> begin(Caller caller) {
+    int version = caller.framework().version();
+    return begin(
+        caller,
+        () ->
+            casework.partnerships().frameworks(caller.who()).stream()
+                .filter(storedFramework -> storedFramework.version() == version)
+                .findFirst()
+                .map(
+                    storedFramework ->
+                        new PolicySource(
+                            SandboxPolicyRef.version(version), storedFramework.text().utf8())));
+  }
+
+  /**
+   * Creates a sandbox from the last saved text of a draft, which must have no validation errors.
+   */
+  public Outcome<PartnershipId> begin(Caller caller, String draft) {
+    return begin(caller, () -> casework.drafts().draft(caller.who(), draft).map(PolicySource::of));
+  }
+
+  /** The policy text to try and its origin. */
+  private record PolicySource(SandboxPolicyRef goesBy, String text) {
+    static PolicySource of(DraftView draftView) {
+      return new PolicySource(
+          new SandboxPolicyRef(
+              draftView.draft().basedOn(),
+              draftView.draft().id(),
+              draftView.draft().revision(),
+              Optional.of(draftView.newest().at())),
+          draftView.policy().text());
+    }
+  }
+
+  private Outcome<PartnershipId> begin(Caller caller, Supplier<Optional<PolicySource>> wanted) {
+    PartnershipId partnership = caller.who().partnership();
+    if (!caller.runs() || SandboxId.isSandbox(partnership)) {
+      return new Outcome.NotFound<>("sandbox");
+    }
+    if (caller.closed()) {
+      return new Outcome.Refused<>(List.of(Caller.CLOSED));
+    }
+    Optional<PolicySource> tried = wanted.get();
+    if (tried.isEmpty()) {
+      return new Outcome.NotFound<>("draft");
+    }
+    List<Reason> defects =
+        tried.get().goesBy().isDraft() ? texts.defects(partnership, tried.get().text()) : List.of();
+    if (!defects.isEmpty()) {
+      return new Outcome.Refused<>(defects);
+    }
+    PartnershipId sandbox =
+        store.inTransactionWithRetry(tx -> provision(tx, partnership, tried.get()));
+    Framework framework =
+        texts.framework(
+            store
+                .inTransactionWithRetry(tx -> tx.partnerships().frameworks(sandbox))
+                .get(0)
+                .text());
+    PersonId runner = appointDemoUsers(sandbox, framework);
+    store.inTransactionWithRetry(
+        tx -> {
+          tx.sandboxes().actAs(sandbox, caller.who().person(), runner);
+          return sandbox;
+        });
+    recurringDuties.rebuild(sandbox);
+    return new Outcome.Done<>(sandbox);
+  }
+
+  private PartnershipId provision(Store.Tx tx, PartnershipId partnership, PolicySource tried) {
+    int number = tx.sandboxes().newest(partnership).map(SandboxRow::number).orElse(0) + 1;
+    PartnershipId sandbox = SandboxId.of(partnership, number);
+    Instant now = Clocks.now(clock);
+    ByteString text = texts.ofSandbox(tried.text(), sandbox, LondonTime.dayOf(now));
+    List<StoredCalendar> calendars = tx.partnerships().calendars(partnership);
+    TenantProvisioner.open(
+        tx, sandbox, texts.framework(text), text, calendars.get(calendars.size() - 1).body(), now);
+    tx.sandboxes().begin(sandbox, partnership, number, tried.goesBy());
+    return sandbox;
+  }
+
+  /**
+   * Closes every sandbox of a partnership and erases their personal data. False if none was open.
+   */
+  public boolean close(Caller caller) {
+    PartnershipId partnership = caller.who().partnership();
+    if (!caller.runs() || !store.inTransactionWithRetry(tx -> tx.sandboxes().close(partnership))) {
+      return false;
+    }
+    int newest =
+        store
+            .inTransactionWithRetry(tx -> tx.sandboxes().newest(partnership))
+            .map(SandboxRow::number)
+            .orElse(0);
+    for (int number = 1; number <= newest; number++) {
+      casework.erasureCleanup().run(SandboxId.of(partnership, number));
+    }
+    return true;
+  }
+
+  /**
+   * Appoints the demo users, starting with the administrator who appoints the rest. Appointments
+   * that a rule refuses are skipped.
+   *
+   * @return the administrator
+   */
+  private PersonId appointDemoUsers(PartnershipId sandbox, Framework framework) {
+    List<SandboxCast.Role> cast = new SandboxCast(framework).all();
+    LocalDate from = framework.inForceFrom();
+    SandboxCast.Role runner = cast.get(0);
+    first.appoint(
+        sandbox,
+        List.of(
+            new InitialAppointmentService.First(runner.name(), appoint(runner, from, Map.of()))));
+    TenantUser by = new TenantUser(sandbox, runner.person());
+    Map<String, Value> nothing =
+        framework.appointmentAsks().keySet().stream()
+            .collect(Collectors.toMap(ask -> ask, ask -> new Value.YesNo(false)));
+    for (SandboxCast.Role role : cast.subList(1, cast.size())) {
+      casework
+          .people()
+          .execute(by, new Command.NamePerson(role.person(), role.name()), CommandOptions.now());
+      casework.people().execute(by, appoint(role, from, nothing), CommandOptions.now());
+    }
+    return runner.person();
+  }
+
+  private static Command.Appoint appoint(
+      SandboxCast.Role role, LocalDate from, Map<String, Value> declared) {
+    return new Command.Appoint(
+        role.person(), role.agency(), role.holds(), from, Optional.empty(), declared);
+  }
+
+  /** Returns the user's view of the sandbox, or empty if they may not enter it. */
+  public Optional<SandboxState> enter(PartnershipId sandbox, PersonId person) {
+    if (!SandboxId.isSandbox(sandbox)) {
+      return Optional.empty();
+    }
+    return store
+        .inTransactionWithRetry(tx -> tx.sandboxes().find(sandbox))
+        .filter(sandboxRow -> !sandboxRow.closed())
+        .filter(
+            sandboxRow ->
+                casework
+                    .partnerships()
+                    .resolveCaller(new TenantUser(sandboxRow.whose(), person))
+                    .isPresent())
+        .map(sandboxRow -> store.inTransactionWithRetry(tx -> state(tx, sandboxRow, person)));
+  }
+
+  private SandboxState state(Store.Tx tx, SandboxRow sandboxRow, PersonId person) {
+    PartnershipId sandbox = sandboxRow.sandbox();
+    List<PersonRow> people =
+        tx.appointments().people(sandbox).stream()
+            .sorted(Comparator.comparing(PersonRow::name))
+            .toList();
+    return new SandboxState(
+        sandbox,
+        sandboxRow.whose(),
+        sandboxRow.goesBy(),
+        Clocks.now(clock, sandbox, tx),
+        tx.sandboxes().actingAs(sandbox, person),
+        people);
+  }
+
+  /** Switches the user to one of the sandbox's demo users. */
+  public boolean actAs(PartnershipId sandbox, PersonId person, PersonId plays) {
+    return enter(sandbox, person)
+        .filter(
+            sandboxState ->
+                sandboxState.people().stream()
+                    .anyMatch(personRow -> personRow.person().equals(plays)))
+        .map(
+            sandboxState ->
+                store.inTransactionWithRetry(
+                    tx -> {
+                      tx.sandboxes().actAs(sandbox, person, plays);
+                      return true;
+                    }))
+        .orElse(false);
+  }
+
+  public void advanceClock(PartnershipId sandbox, int days) {
+    advanceClock(sandbox, Duration.ofDays(days));
+  }
+
+  /**
+   * Advances the clock to the next deadline of the current demo user, or of the administrator if
+   * none is chosen.
+   */
+  public void advanceToNextDeadline(SandboxState state) {
+    advanceToNextDeadline(
+        state.sandbox(), state.plays().orElseGet(() -> administrator(state.sandbox())));
+  }
+
+  private PersonId administrator(PartnershipId sandbox) {
+    StoredFramework first =
+        store.inTransactionWithRetry(tx -> tx.partnerships().frameworks(sandbox)).get(0);
+    return new SandboxCast(texts.framework(first.text())).all().get(0).person();
+  }
+
+  /**
+   * Advances the clock to the morning of the next deadline, or just past the deadline if that
+   * morning has been reached. Advances one day if nothing is due.
+   */
+  public void advanceToNextDeadline(PartnershipId sandbox, PersonId plays) {
+    Instant now = store.inTransactionWithRetry(tx -> Clocks.now(clock, sandbox, tx));
+    Duration by =
+        casework.lists().work(new TenantUser(sandbox, plays), false, 1).due().rows().stream()
+            .map(ListRows.WorkRow::dueBefore)
+            .filter(due -> due.isAfter(now))
+            .findFirst()
+            .map(due -> until(due, now))
+            .orElse(Duration.ofDays(1));
+    advanceClock(sandbox, by);
+  }
+
+  private static Duration until(Instant due, Instant now) {
+    Instant morning = due.minus(LAST_MORNING);
+    return Duration.between(now, morning.isAfter(now) ? morning : due.plusSeconds(1));
+  }
+
+  private void advanceClock(PartnershipId sandbox, Duration by) {
+    store.inTransactionWithRetry(tx -> tx.sandboxes().advanceClock(sandbox, by));
+    recurringDuties.rebuild(sandbox);
+  }
+}

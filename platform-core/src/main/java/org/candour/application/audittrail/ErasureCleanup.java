@@ -1,0 +1,126 @@
+package org.candour.application.audittrail;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.store.Ids;
+import org.candour.application.store.StoredValue;
+import org.candour.application.store.opening.SandboxRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.pathway.RetentionRules;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.retention.MeetingRecords;
+import org.candour.engine.retention.RetentionStatus;
+
+/**
+ * Completes erasures that a user has already decided on. Every step is idempotent, so the hourly
+ * job also covers interrupted work and data that an earlier release left behind.
+ */
+public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
+  private static final Map<String, Value> CASE_ERASED =
+      Map.of(
+          JournalEvent.OfRecord.REASON,
+          new Value.Text("It was about a case that has been erased."));
+
+  /** Does whatever is outstanding in a partnership or sandbox. */
+  public void run(PartnershipId partnership) {
+    if (queries
+        .store()
+        .inTransactionWithRetry(tx -> tx.sandboxes().find(partnership))
+        .filter(SandboxRow::closed)
+        .isPresent()) {
+      eraseSandbox(partnership);
+    } else {
+      eraseCommentsOnErasedCases(partnership);
+    }
+  }
+
+  /** Ignores holds, which are only practice here, and stores no reason, which would be personal. */
+  private void eraseSandbox(PartnershipId sandbox) {
+    for (String subject :
+        queries
+            .store()
+            .inTransactionWithRetry(tx -> tx.erasures().subjectsWithPersonalValues(sandbox))) {
+      runner.found(
+          sandbox,
+          (data, tx, now) -> {
+            Set<String> values =
+                tx.journals().values(sandbox, subject).stream()
+                    .map(StoredValue::id)
+                    .collect(Collectors.toSet());
+            return new RestoreEntryWriter(sandbox, tx, data, now).erase(subject, values, Map.of());
+          });
+    }
+    queries
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              tx.erasures().deleteWorkingData(sandbox);
+              return true;
+            });
+  }
+
+  private void eraseCommentsOnErasedCases(PartnershipId partnership) {
+    for (String body : runner.found(partnership, (data, tx, now) -> bodiesWithRetention(data))) {
+      runner.found(
+          partnership,
+          (data, tx, now) -> {
+            Set<String> comments = new HashSet<>();
+            List<JournalEntry> journal =
+                data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+            for (List<JournalEntry> meeting : MeetingRecords.in(journal).values()) {
+              comments.addAll(expiredComments(meeting, data));
+            }
+            return !comments.isEmpty()
+                && new RestoreEntryWriter(partnership, tx, data, now)
+                    .erase(Ids.ofBody(body), comments, CASE_ERASED);
+          });
+    }
+  }
+
+  /** No case can have been erased where no version of the policy ever set a retention period. */
+  private static List<String> bodiesWithRetention(PartnershipData data) {
+    List<Framework> versions = data.history().versions();
+    if (versions.stream()
+        .allMatch(version -> version.retention().equals(RetentionRules.notSet()))) {
+      return List.of();
+    }
+    return versions.stream()
+        .flatMap(version -> version.bodies().keySet().stream())
+        .distinct()
+        .toList();
+  }
+
+  private static List<String> expiredComments(List<JournalEntry> meeting, PartnershipData data) {
+    List<String> expired = new ArrayList<>();
+    for (JournalEntry entry : meeting) {
+      if (entry.what() instanceof JournalEvent.MinutesAnswered
+          && RetentionStatus.hold(meeting).isEmpty()) {
+        RetentionStatus.personal(entry).stream()
+            .filter(comment -> hasExpired(entry, MeetingRecords.casesOf(comment, meeting), data))
+            .forEach(comment -> expired.add(comment.value()));
+      }
+    }
+    return expired;
+  }
+
+  /** True if one of the cases was erased after the comment was made, and none is on hold. */
+  private static boolean hasExpired(JournalEntry comment, Set<String> cases, PartnershipData data) {
+    List<List<JournalEntry>> journals =
+        cases.stream().map(id -> data.journal(JournalSubject.ofCase(id), id).entries()).toList();
+    return journals.stream().allMatch(journal -> RetentionStatus.hold(journal).isEmpty())
+        && journals.stream()
+            .flatMap(journal -> RetentionStatus.ended(journal).stream())
+            .anyMatch(ended -> !ended.stamp().recorded().isBefore(comment.stamp().recorded()));
+  }
+}

@@ -1,0 +1,186 @@
+package org.candour.application.audittrail;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.journal.PersonalValueEraser;
+import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.store.CaseAccessProjection;
+import org.candour.application.store.Ids;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredEntry;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.DatabaseRestored;
+import org.candour.domain.journal.JournalEvent.Erasure;
+import org.candour.domain.journal.JournalEvent.RetentionEnded;
+import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.retention.RetentionStatus;
+
+/**
+ * Entries that the service writes itself: that its database was restored, and erasures that
+ * complete a user's earlier decision. They are not validated, because that decision already was.
+ */
+record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+  private static final String REPEATED_ERASURE_REASON =
+      "This had been erased. The database was then restored from a backup in which it still was.";
+
+  /**
+   * Records the restore and any lost history in the partnership's journal, unless already recorded.
+   * Every restore gets at least one entry.
+   */
+  void recordRestore(DatabaseRestored restored, List<DatabaseRestored> lost) {
+    PartnershipData.Journal own = partnership().journal();
+    List<DatabaseRestored> recorded =
+        own.entries().stream()
+            .map(JournalEntry::what)
+            .filter(DatabaseRestored.class::isInstance)
+            .map(DatabaseRestored.class::cast)
+            .toList();
+    List<JournalEvent> toRecord = new ArrayList<>();
+    for (DatabaseRestored databaseRestored : lost) {
+      if (recorded.stream().noneMatch(other -> same(databaseRestored, other))) {
+        toRecord.add(databaseRestored);
+      }
+    }
+    if (toRecord.isEmpty()
+        && recorded.stream().noneMatch(other -> other.restore().equals(restored.restore()))) {
+      toRecord.add(restored);
+    }
+    if (!toRecord.isEmpty()) {
+      append(JournalSubject.ofPartnership(p.value()), Ids.ofPartnership(p), own, toRecord);
+    }
+  }
+
+  private static boolean same(DatabaseRestored databaseRestored, DatabaseRestored other) {
+    return databaseRestored.kept() == other.kept() && databaseRestored.hash().equals(other.hash());
+  }
+
+  /** Erases those of the given values that are present. Returns true if there were any. */
+  boolean eraseAgain(String id, Set<String> values) {
+    return erase(id, values, Map.of("reason", new Value.Text(REPEATED_ERASURE_REASON)));
+  }
+
+  /** The same with another reason, or with none. */
+  boolean erase(String id, Set<String> values, Map<String, Value> reason) {
+    List<StoredEntry> stored = tx.journals().newest(p, id, 1, 0);
+    if (stored.isEmpty()) {
+      return false; // the journal was created after the backup
+    }
+    String kind = stored.get(0).subjectKind().toUpperCase(Locale.ROOT);
+    JournalSubject subject = new JournalSubject(JournalSubject.Kind.valueOf(kind), id);
+    PartnershipData.Journal before = data.journal(subject, id);
+    List<Erasure> erasures =
+        before.entries().stream().flatMap(e -> presentValues(e, values).stream()).toList();
+    if (erasures.isEmpty()) {
+      return false;
+    }
+    ValuesErased what = new ValuesErased(erasures, reason);
+    boolean whole =
+        subject.kind() == JournalSubject.Kind.CASE && wasErasedByRetention(id, before, values);
+    List<JournalEvent> events =
+        whole
+            ? List.of(new RetentionEnded(Optional.empty(), Optional.empty()), what)
+            : List.of(what);
+    append(subject, id, before, events);
+    new PersonalValueEraser(p, tx).remove(id, before.entries(), events, now);
+    if (subject.kind() == JournalSubject.Kind.CASE) {
+      reproject(id, data.journal(subject, id));
+      if (whole) {
+        tx.cases().updateRetention(p, id, RetentionStatus.hold(before.entries()).isPresent(), true);
+      }
+    } else if (subject.kind() == JournalSubject.Kind.PARTNERSHIP) {
+      partnership().reprojectAfterErasure(before);
+    }
+    return true;
+  }
+
+  private static List<Erasure> presentValues(JournalEntry entry, Set<String> values) {
+    return RetentionStatus.personal(entry).stream()
+        .filter(erasure -> values.contains(erasure.value()))
+        .toList();
+  }
+
+  /**
+   * Infers whether the case was erased at the end of retention, since only the value ids are stored
+   * outside the database.
+   *
+   * <p>Such a case must be marked as erased again, or its missing facts would put it back on work
+   * lists.
+   */
+  private boolean wasErasedByRetention(
+      String id, PartnershipData.Journal journal, Set<String> values) {
+    Assessment then = Engine.assess(data.asCaseFile(id, journal), now, now);
+    RetentionStatus retentionStatus =
+        RetentionStatus.of(journal.entries(), then, framework().retention());
+    return retentionStatus.isExpired(LondonTime.dayOf(now))
+        && retentionStatus.personal().stream()
+            .allMatch(erasure -> values.contains(erasure.value()));
+  }
+
+  /** Rebuilds the case's projections from what remains. */
+  private void reproject(String id, PartnershipData.Journal left) {
+    CaseFile caseFile = data.asCaseFile(id, left);
+    Assessment after = Engine.assess(caseFile, now, now);
+    new JournalWriter(p, tx, now)
+        .updateCase(
+            id,
+            after,
+            left.head(),
+            CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
+            caseFile.calendar());
+  }
+
+  private PartnershipJournal partnership() {
+    return new PartnershipJournal(p, tx, data, now);
+  }
+
+  private void append(
+      JournalSubject subject, String id, PartnershipData.Journal journal, List<JournalEvent> what) {
+    List<JournalEntry> before = journal.entries();
+    Instant last = before.isEmpty() ? now : before.get(before.size() - 1).stamp().recorded();
+    Instant at = last.isAfter(now) ? last : now;
+    Framework framework = framework();
+    EntryMetadata stamp =
+        new EntryMetadata(
+            new AtInstant(at),
+            at,
+            InitialAppointmentService.OPERATOR,
+            EntryBasis.ACT,
+            framework.version(),
+            data.calendar().version());
+    List<JournalEntry> entries = new ArrayList<>();
+    for (JournalEvent event : what) {
+      entries.add(
+          new JournalEntry(
+              subject, before.size() + entries.size() + 1L, stamp, event, Verdict.plain()));
+    }
+    new JournalWriter(p, tx, now).append(id, entries, journal.head(), framework);
+  }
+
+  /** Returns the version in force, or the first version if none is in force yet. */
+  private Framework framework() {
+    FrameworkHistory history = data.history();
+    return history.on(LondonTime.dayOf(now)).orElseGet(() -> history.versions().get(0));
+  }
+}

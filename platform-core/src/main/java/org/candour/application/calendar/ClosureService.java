@@ -1,0 +1,212 @@
+package org.candour.application.calendar;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.ReadKind;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.Engine;
+import org.candour.engine.calendar.Closure;
+import org.candour.engine.calendar.Closures;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Proposal;
+
+/** Previews and records a partnership's office closure days. */
+public record ClosureService(CommandRunner runner, QueryRunner queries) {
+  private static final String REASON = "reason";
+
+  /** Returns the non-working days, or empty if the user has no role in the partnership. */
+  public Optional<ClosureView> view(TenantUser who) {
+    return queries.read(
+        who,
+        request ->
+            view(
+                request,
+                Engine.closures(partnershipJournal(request).journal().entries()),
+                request.data().calendar()));
+  }
+
+  private static PartnershipJournal partnershipJournal(RequestContext request) {
+    return PartnershipJournal.of(request);
+  }
+
+  private static ClosureView view(
+      RequestContext request, Closures closures, WorkingCalendar calendar) {
+    boolean manages = request.caller().runs();
+    return new ClosureView(
+        LondonTime.dayOf(request.now()),
+        manages ? closures : new Closures(closures.all().stream().filter(Closure::counts).toList()),
+        calendar,
+        request.data().names(),
+        request.person(),
+        manages,
+        manages && isSoleBusinessUnitMember(request));
+  }
+
+  private static boolean isSoleBusinessUnitMember(RequestContext request) {
+    return Authority.at(request.now(), request.data().history(), request.data().appointments())
+        .businessUnitMembers()
+        .equals(Set.of(request.person()));
+  }
+
+  /**
+   * Forecasts which deadlines would move if the days were closed, or returns every reason they
+   * cannot be.
+   */
+  public Outcome<ClosureImpact> forecastImpact(TenantUser who, Command.CloseDays command) {
+    try {
+      return queries
+          .find(who, ReadKind.CASE, request -> Optional.of(impact(request, command)))
+          .<Outcome<ClosureImpact>>map(Outcome.Done::new)
+          .orElseGet(() -> new Outcome.NotFound<>("partnership"));
+    } catch (RollbackException refused) {
+      return refused.outcome();
+    }
+  }
+
+  private static ClosureImpact impact(RequestContext request, Command.CloseDays closeDays) {
+    JournalEvent event =
+        new JournalEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
+    PartnershipData.Journal journal = partnershipJournal(request).journal();
+    Proposal proposal =
+        new CommandContext(request, CommandOptions.now())
+            .proposal(List.of(event))
+            .notBefore(journal.entries());
+    JournalSubject subject = JournalSubject.ofPartnership(request.partnership().value());
+    CommandContext.requireAccepted(
+        Engine.validate(request.data().peopleFile(subject, journal, false), proposal));
+    DeadlineForecast forecast =
+        DeadlineForecast.of(
+            request,
+            new CalendarVersionBuilder(request)
+                .closing(closeDays.from(), closeDays.until(), closeDays.name()));
+    return impact(request, closeDays.from(), closeDays.until(), closeDays.name(), false, forecast);
+  }
+
+  private static ClosureImpact impact(
+      RequestContext request,
+      LocalDate from,
+      LocalDate until,
+      String name,
+      boolean opens,
+      DeadlineForecast forecast) {
+    boolean passed = from.isBefore(LondonTime.dayOf(request.now()));
+    boolean second = passed || (opens && forecast.clears());
+    return new ClosureImpact(
+        from,
+        until,
+        name,
+        opens,
+        second,
+        forecast.cases(),
+        forecast.moved(),
+        forecast.stay(),
+        forecast.outOfOrder());
+  }
+
+  /**
+   * Forecasts which deadlines would move if the pending change to a closure were approved or, with
+   * none pending, if the days were reopened. Empty if the days are open or the caller lacks
+   * permission.
+   *
+   * @param place the sequence number of the closure
+   */
+  public Optional<ClosureImpact> forecastImpact(TenantUser who, long place) {
+    return queries.find(
+        who,
+        ReadKind.CASE,
+        request ->
+            Engine.closures(partnershipJournal(request).journal().entries())
+                .at(place)
+                .filter(closure -> request.caller().runs() && closure.state() != Closure.State.OPEN)
+                .map(closure -> impact(request, closure)));
+  }
+
+  private static ClosureImpact impact(RequestContext request, Closure closure) {
+    CalendarVersionBuilder days = new CalendarVersionBuilder(request);
+    boolean opens = closure.counts();
+    DeadlineForecast forecast =
+        DeadlineForecast.of(
+            request,
+            opens
+                ? days.opening(closure)
+                : days.closing(closure.from(), closure.until(), closure.name()));
+    return impact(request, closure.from(), closure.until(), closure.name(), opens, forecast);
+  }
+
+  /** Closes days, reopens them or records the second person's approval or refusal. */
+  public Outcome<ClosureView> execute(
+      TenantUser who, Command.OnDays command, CommandOptions terms) {
+    return runner.write(
+        who,
+        command,
+        terms,
+        Optional.empty(),
+        change -> {
+          PartnershipJournal own = partnershipJournal(change.request());
+          PartnershipData.Journal before = own.journal();
+          PartnershipData.Journal after =
+              own.append(
+                  before,
+                  change.proposal(List.of(toEvent(change.request(), command, before))),
+                  false,
+                  change.caller().framework());
+          WorkingCalendar calendar =
+              new CalendarVersionBuilder(change.request()).applyChanges(before, after);
+          return new CommandRunner.Written<>(
+              view(change.request(), Engine.closures(after.entries()), calendar), "days");
+        },
+        where ->
+            view(who)
+                .<Outcome<ClosureView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("partnership")));
+  }
+
+  private static JournalEvent toEvent(
+      RequestContext request, Command.OnDays command, PartnershipData.Journal journal) {
+    if (command instanceof Command.CloseDays closeDays) {
+      return new JournalEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
+    }
+    if (command instanceof Command.OpenDays openDays) {
+      boolean clears =
+          Engine.closures(journal.entries())
+              .at(openDays.place())
+              .filter(closure -> request.caller().runs() && closure.counts())
+              .map(
+                  closure ->
+                      DeadlineForecast.of(
+                              request, new CalendarVersionBuilder(request).opening(closure))
+                          .clears())
+              .orElse(false);
+      return new JournalEvent.DaysOpened(
+          openDays.place(), clears, reason(Optional.of(openDays.reason())));
+    }
+    Command.AnswerDays answerDays = (Command.AnswerDays) command;
+    return new JournalEvent.DaysAnswered(
+        answerDays.place(), answerDays.agrees(), reason(answerDays.reason()));
+  }
+
+  private static Map<String, Value> reason(Optional<String> reason) {
+    Map<String, Value> answers = new HashMap<>();
+    reason.filter(r -> !r.isBlank()).ifPresent(r -> answers.put(REASON, new Value.Text(r)));
+    return answers;
+  }
+}

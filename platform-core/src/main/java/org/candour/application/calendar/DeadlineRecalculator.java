@@ -1,0 +1,113 @@
+package org.candour.application.calendar;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.request.Clocks;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.CaseAccessProjection;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredPartnership;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+
+/**
+ * Recalculates the deadlines of open cases after their partnership's calendar changes.
+ *
+ * <p>Each case stores the calendar it was calculated with. The work therefore resumes after any
+ * interruption, and also finds cases written concurrently with the old calendar.
+ */
+@ApplicationScoped
+public class DeadlineRecalculator {
+  private static final String LEASE = "reckoned-again";
+  private static final int BATCH_SIZE = 200;
+
+  private final Store store;
+  private final ReferenceDataCache policies;
+  private final InstantSource clock;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected DeadlineRecalculator() {
+    this.store = null;
+    this.policies = null;
+    this.clock = null;
+  }
+
+  @Inject
+  public DeadlineRecalculator(Store store, ReferenceDataCache policies, InstantSource clock) {
+    this.store = store;
+    this.policies = policies;
+    this.clock = clock;
+  }
+
+  /**
+   * Acquires the lease and returns the open partnerships, or none if another node holds it.
+   *
+   * @param holder the name of this node
+   * @param length the duration of the lease
+   */
+  public List<PartnershipId> acquirePartnerships(String holder, Duration length) {
+    return store.inTransactionWithRetry(
+        tx ->
+            tx.leases().tryLease(LEASE, holder, length)
+                ? tx.partnerships().all().stream().map(StoredPartnership::id).toList()
+                : List.of());
+  }
+
+  /** Renews the lease. Returns false if another node now holds it. */
+  public boolean renewLease(String holder, Duration length) {
+    return store.inTransactionWithRetry(tx -> tx.leases().tryLease(LEASE, holder, length));
+  }
+
+  /**
+   * Returns the ids of the next batch of open cases that were calculated with a different calendar.
+   *
+   * @param after the last id of the previous batch; empty for the first
+   */
+  public List<String> next(PartnershipId partnership, String after) {
+    return store.inTransactionWithRetry(
+        tx -> {
+          PartnershipData data =
+              new PartnershipData(partnership, tx, policies, Clocks.now(clock, partnership, tx));
+          return tx
+              .cases()
+              .withOutdatedCalendar(partnership, data.calendar().toString(), after, BATCH_SIZE)
+              .stream()
+              .map(CaseRow::id)
+              .toList();
+        });
+  }
+
+  /** Recalculates one case. Returns false if it was modified concurrently. */
+  public boolean recalculate(PartnershipId partnership, String id) {
+    return store.inTransactionWithRetry(
+        tx -> {
+          Instant now = Clocks.now(clock, partnership, tx);
+          PartnershipData data = new PartnershipData(partnership, tx, policies, now);
+          CaseRow row = tx.cases().byId(partnership, id).orElseThrow();
+          if (!tx.cases().lock(partnership, row)) {
+            return false;
+          }
+          PartnershipData.Loaded loaded = data.caseFile(row, now);
+          CaseFile caseFile = loaded.caseFile();
+          Assessment after = loaded.assessment();
+          new JournalWriter(partnership, tx, now)
+              .updateCase(
+                  id,
+                  after,
+                  loaded.journal().head(),
+                  CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
+                  caseFile.calendar());
+          return true;
+        });
+  }
+}

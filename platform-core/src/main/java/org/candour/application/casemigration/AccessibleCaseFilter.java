@@ -1,0 +1,41 @@
+package org.candour.application.casemigration;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseFilter;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.PageOfCases;
+import org.candour.engine.Engine;
+
+/** Builds a filter for the cases that the caller can access. */
+final class AccessibleCaseFilter {
+  private AccessibleCaseFilter() {}
+
+  /** Returns a predicate on case ids. */
+  static Predicate<String> of(RequestContext request) {
+    AccessScope to =
+        AccessScope.of(
+            Engine.accessProfile(
+                request.data().history(),
+                request.data().appointments(),
+                request.person(),
+                request.now()));
+    if (to.everyCase()) {
+      Set<String> closed =
+          Set.copyOf(
+              request.tx().parties().casesExcluding(request.partnership(), request.person()));
+      return id -> !closed.contains(id);
+    }
+    Set<String> open = new HashSet<>();
+    PageOfCases page;
+    int number = 1;
+    do {
+      page = request.tx().cases().list(request.partnership(), to, CaseFilter.all(), number++);
+      page.rows().stream().map(CaseRow::id).forEach(open::add);
+    } while (!page.rows().isEmpty());
+    return open::contains;
+  }
+}

@@ -1,0 +1,312 @@
+package org.candour.application.casemigration;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.Ids;
+import org.candour.application.store.moves.CaseMigrationRepository.MigrationCaseRow;
+import org.candour.application.store.moves.CaseMigrationRepository.MigrationRow;
+import org.candour.application.store.moves.CaseMigrationRepository.State;
+import org.candour.application.store.moves.DryRunRepository.TrialRow;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.Engine;
+
+/**
+ * Migrates open cases to the policy version in force, after a dry run.
+ *
+ * <p>Each case gets its own journal entry, committed together with its progress row, so it is
+ * migrated exactly once even if the service stops.
+ */
+public record CaseMigrationService(
+    CommandRunner runner, QueryRunner queries, BackgroundWorkTrigger errands) {
+  private static final int MAX_LISTED = 1_000;
+
+  /**
+   * Starts a migration.
+   *
+   * @param command the cases by reference; none means all eligible cases
+   */
+  public Outcome<CaseMigrationView> begin(
+      TenantUser who, Command.MoveCases command, CommandOptions terms) {
+    Outcome<CaseMigrationView> outcome =
+        runner.write(
+            who,
+            command,
+            terms,
+            Optional.empty(),
+            change -> start(change, command),
+            where ->
+                view(who, command.version())
+                    .<Outcome<CaseMigrationView>>map(Outcome.Done::new)
+                    .orElseGet(() -> new Outcome.NotFound<>("move")));
+    if (outcome instanceof Outcome.Done<?>) {
+      errands.trigger(who.partnership());
+    }
+    return outcome;
+  }
+
+  private static CommandRunner.Written<CaseMigrationView> start(
+      CommandContext change, Command.MoveCases command) {
+    RequestContext request = change.request();
+    validate(request, command.version());
+    Map<String, String> chosen = chosen(request, command);
+    MigrationRow move =
+        new MigrationRow(
+            Ids.next(request.now()), command.version(), request.person(), request.now());
+    request
+        .tx()
+        .caseMigrations()
+        .begin(request.partnership(), move, chosen.keySet().stream().sorted().toList());
+    return new CommandRunner.Written<>(view(request, move), move.id());
+  }
+
+  private static void validate(RequestContext request, int version) {
+    if (!request.caller().runs()) {
+      throw refused(
+          Reason.authority("The business unit says by which version of the policy a case goes.")
+              .withRemedy("Ask the business unit."));
+    }
+    if (request.data().history().version(version).isEmpty()) {
+      throw new RollbackException(new Outcome.NotFound<>("framework"));
+    }
+    if (request.caller().framework().version() != version) {
+      throw refused(
+          Reason.integrity("version", "Version " + version + " is not in force today.")
+              .withRemedy(
+                  "Cases go by the version in force: move them on the day it takes effect."));
+    }
+    if (request.tx().caseMigrations().oldestPending(request.partnership()).isPresent()) {
+      throw refused(
+          Reason.integrity("version", "Other cases are being moved just now.")
+              .withRemedy("Wait until that has ended, or stop it."));
+    }
+  }
+
+  /** Returns the requested cases, by id, from those that the dry run found eligible. */
+  private static Map<String, String> chosen(RequestContext request, Command.MoveCases command) {
+    TrialFindings found =
+        request
+            .tx()
+            .trials()
+            .find(request.partnership(), DryRunService.version(command.version()))
+            .filter(trial -> trial.state() == TrialRow.State.DONE)
+            .filter(trial -> matchesPublishedText(request, command.version(), trial))
+            .map(
+                trial ->
+                    TrialFindings.read(trial.found())
+                        .without(
+                            request
+                                .tx()
+                                .caseMigrations()
+                                .moved(request.partnership(), command.version())))
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity(
+                                "version",
+                                "Nobody has looked at what version "
+                                    + command.version()
+                                    + " changes for the running cases.")
+                            .withRemedy("Try it on the running cases first.")));
+    Predicate<String> opens = AccessibleCaseFilter.of(request);
+    Map<String, String> eligible =
+        found.movable().entrySet().stream()
+            .filter(entry -> opens.test(entry.getKey()))
+            .filter(
+                entry -> command.cases().isEmpty() || command.cases().contains(entry.getValue()))
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    if (!eligible.values().containsAll(command.cases())) {
+      // do not say which: that would reveal whether an inaccessible case exists
+      throw refused(
+          Reason.input("cases", "Not all of these are cases that can go by this version.")
+              .withRemedy("Choose from the cases that the trial shows, or try the version again."));
+    }
+    if (eligible.isEmpty()) {
+      throw refused(Reason.integrity("cases", "No case can go by this version now."));
+    }
+    return eligible;
+  }
+
+  /**
+   * Checks the text hash, because a dry run before publication may have used a different text with
+   * the same version number.
+   */
+  private static boolean matchesPublishedText(RequestContext request, int version, TrialRow trial) {
+    return request.tx().partnerships().frameworks(request.partnership()).stream()
+        .anyMatch(
+            storedFramework ->
+                storedFramework.version() == version
+                    && storedFramework.sha256().equals(trial.textHash()));
+  }
+
+  private static RollbackException refused(Reason why) {
+    return new RollbackException(new Outcome.Refused<>(List.of(why)));
+  }
+
+  /**
+   * Returns the status of the latest migration to a version. Available to the business unit and the
+   * scrutineer.
+   */
+  public Optional<CaseMigrationView> view(TenantUser who, int version) {
+    return queries
+        .read(
+            who,
+            request ->
+                Optional.of(request)
+                    .filter(
+                        requestContext ->
+                            requestContext.caller().runs() || requestContext.caller().scrutinises())
+                    .flatMap(
+                        requestContext ->
+                            requestContext
+                                .tx()
+                                .caseMigrations()
+                                .newest(requestContext.partnership(), version))
+                    .map(move -> view(request, move)))
+        .flatMap(view -> view);
+  }
+
+  private static CaseMigrationView view(RequestContext request, MigrationRow move) {
+    PartnershipId partnership = request.partnership();
+    Map<State, Long> counts = request.tx().caseMigrations().count(partnership, move.id());
+    Predicate<String> opens = AccessibleCaseFilter.of(request);
+    return new CaseMigrationView(
+        move.framework(),
+        request.data().names().getOrDefault(move.person().value(), move.person().value()),
+        move.startedAt(),
+        counts.getOrDefault(State.WAITING, 0L),
+        counts.getOrDefault(State.MOVED, 0L),
+        counts.getOrDefault(State.STOPPED, 0L),
+        counts.getOrDefault(State.REFUSED, 0L),
+        request
+            .tx()
+            .caseMigrations()
+            .cases(partnership, move.id(), State.REFUSED, MAX_LISTED)
+            .stream()
+            .filter(row -> opens.test(row.caseId()))
+            .map(row -> new CaseMigrationView.Stays(row.reference(), row.why()))
+            .toList());
+  }
+
+  /**
+   * Stops a migration, leaving the pending cases on their version. Returns false if none are
+   * pending.
+   */
+  public boolean stop(TenantUser who, int version) {
+    return queries
+        .read(
+            who,
+            request ->
+                request.caller().runs()
+                    && request
+                        .tx()
+                        .caseMigrations()
+                        .newest(who.partnership(), version)
+                        .map(
+                            move ->
+                                request.tx().caseMigrations().stop(who.partnership(), move.id())
+                                    > 0)
+                        .orElse(false))
+        .orElse(false);
+  }
+
+  /**
+   * Migrates the next batch of pending cases in a partnership. Returns false if none are pending.
+   */
+  public boolean migrateNextBatch(PartnershipId partnership, int most) {
+    record Waiting(MigrationRow move, List<MigrationCaseRow> cases) {}
+    Optional<Waiting> waiting =
+        queries
+            .store()
+            .inTransactionWithRetry(
+                tx ->
+                    tx.caseMigrations()
+                        .oldestPending(partnership)
+                        .map(
+                            move ->
+                                new Waiting(
+                                    move,
+                                    tx.caseMigrations()
+                                        .cases(partnership, move.id(), State.WAITING, most))));
+    waiting.ifPresent(
+        batch -> batch.cases().forEach(row -> migrate(partnership, batch.move(), row)));
+    return waiting.isPresent();
+  }
+
+  /** Migrates one case as the user who started the migration, with their current permissions. */
+  private void migrate(PartnershipId partnership, MigrationRow move, MigrationCaseRow row) {
+    Outcome<String> outcome =
+        runner.write(
+            new TenantUser(partnership, move.person()),
+            new Command.MoveCases(move.framework(), List.of(row.reference())),
+            CommandOptions.now(),
+            Optional.of(row.reference()),
+            change -> recordMigration(change, move, row),
+            Outcome.Done::new);
+    String why = failureReason(outcome);
+    if (!why.isEmpty()) {
+      queries
+          .store()
+          .inTransactionWithRetry(
+              tx ->
+                  tx.caseMigrations()
+                      .recordResult(partnership, move.id(), row.caseId(), State.REFUSED, why));
+    }
+  }
+
+  private static CommandRunner.Written<String> recordMigration(
+      CommandContext change, MigrationRow move, MigrationCaseRow row) {
+    if (!change
+        .tx()
+        .caseMigrations()
+        .recordResult(change.partnership(), move.id(), row.caseId(), State.MOVED, "")) {
+      throw new RollbackException(new Outcome.NotFound<>("move"));
+    }
+    Framework to =
+        change
+            .data()
+            .history()
+            .version(move.framework())
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("framework")));
+    CaseCommandHandler entries = new CaseCommandHandler(change);
+    RequestContext.OpenedCase opened = entries.find(row.reference());
+    entries.append(
+        opened.row(),
+        opened.journal(),
+        List.of(Engine.migrationEvent(opened.caseFile(), opened.assessment(), to)));
+    return new CommandRunner.Written<>(row.reference(), row.reference());
+  }
+
+  /** Returns why a case was not migrated. Empty if it was, or if it was processed concurrently. */
+  private static String failureReason(Outcome<String> outcome) {
+    if (outcome instanceof Outcome.Refused<String> refused) {
+      return refused.reasons().stream()
+          .flatMap(reason -> Stream.concat(Stream.of(reason.says()), reason.remedy().stream()))
+          .collect(Collectors.joining(" "));
+    }
+    if (outcome instanceof Outcome.NotFound<String> missing) {
+      return switch (missing.what()) {
+        case "case" -> "It does not open for whoever wanted to move it.";
+        case "partnership" -> "Whoever wanted to move it holds nothing here any more.";
+        case "framework" -> "That version is not there any more.";
+        default -> "";
+      };
+    }
+    return "";
+  }
+}

@@ -1,0 +1,126 @@
+package org.candour.application.cases;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.actions.ActionRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.ActionAgreed;
+import org.candour.domain.journal.JournalEvent.ActionAnswered;
+import org.candour.domain.journal.JournalEvent.ActionChanged;
+import org.candour.domain.journal.JournalEvent.ActionReported;
+import org.candour.domain.journal.JournalEvent.ActionsReminded;
+import org.candour.domain.journal.JournalEvent.Recommended;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment;
+
+/** Maps recommendation and action commands to case events, and actions to projection rows. */
+record ActionEventMapper(CommandContext change, PartnershipData.Journal journal) {
+
+  /** Returns the events for a command, or none if it is not about actions. */
+  List<JournalEvent> eventsFor(Command.OnCase command) {
+    if (command instanceof Command.AgreeActions agreeActions) {
+      return agreed(agreeActions);
+    }
+    if (command instanceof Command.ChangeAction changeAction) {
+      changeAction.person().ifPresent(change::requireKnownPerson);
+      return List.of(
+          new ActionChanged(
+              changeAction.action(),
+              changeAction.agency(),
+              changeAction.person(),
+              changeAction.by(),
+              Map.of("reason", new Value.Text(changeAction.reason()))));
+    }
+    if (command instanceof Command.RemindActions remindActions) {
+      return List.of(new ActionsReminded(remindActions.actions()));
+    }
+    return command instanceof Command.AnswerAction answerAction
+        ? List.of(
+            new ActionAnswered(
+                answerAction.action(),
+                answerAction.accepts(),
+                answerAction
+                    .text()
+                    .<Map<String, Value>>map(
+                        text -> Map.of(ActionReported.TEXT, new Value.Text(text)))
+                    .orElse(Map.of())))
+        : List.of();
+  }
+
+  private List<JournalEvent> agreed(Command.AgreeActions agreeActions) {
+    List<JournalEvent> all = new ArrayList<>();
+    Optional<String> recommendation =
+        agreeActions
+            .recommends()
+            .map(text -> "recommendation-" + nextNumber(Recommended.class))
+            .or(agreeActions::recommendation);
+    agreeActions
+        .recommends()
+        .ifPresent(
+            text ->
+                all.add(
+                    new Recommended(
+                        recommendation.orElseThrow(),
+                        agreeActions.review(),
+                        agreeActions.step(),
+                        Map.of(Recommended.TEXT, new Value.Text(text)))));
+    long number = nextNumber(ActionAgreed.class);
+    for (Command.AgreeActions.Agreed agreed : agreeActions.actions()) {
+      agreed.person().ifPresent(change::requireKnownPerson);
+      all.add(
+          new ActionAgreed(
+              "action-" + number++,
+              agreeActions.review(),
+              agreeActions.step(),
+              recommendation,
+              agreed.agency(),
+              agreed.person(),
+              agreed.by(),
+              Map.of(ActionAgreed.TEXT, new Value.Text(agreed.what()))));
+    }
+    if (all.isEmpty()) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(Reason.input("actions", "Write a recommendation or an action."))));
+    }
+    return all;
+  }
+
+  /** Returns the next number. Withdrawn items keep their numbers. */
+  private long nextNumber(Class<? extends JournalEvent> kind) {
+    return journal.entries().stream().filter(entry -> kind.isInstance(entry.what())).count() + 1;
+  }
+
+  /** Returns whether an entry may affect the action projection of its case. */
+  static boolean affectsActions(JournalEntry entry) {
+    return entry.what() instanceof ActionEvent
+        || entry.what() instanceof JournalEvent.Corrected
+        || entry.what() instanceof JournalEvent.CaseSetAside;
+  }
+
+  /** Returns the projection rows for all actions of a case. */
+  static List<ActionRow> rows(String caseId, Assessment after) {
+    return after.plan().actions().stream()
+        .map(
+            action ->
+                new ActionRow(
+                    caseId,
+                    action.action(),
+                    after.review(action.review()).map(review -> review.type().id()).orElse(""),
+                    action.agency(),
+                    action.person(),
+                    action.by(),
+                    action.state()))
+        .toList();
+  }
+}

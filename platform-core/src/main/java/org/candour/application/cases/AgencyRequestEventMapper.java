@@ -1,0 +1,87 @@
+package org.candour.application.cases;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RollbackException;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.AgenciesAsked;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * Maps a request to agencies to its events. They are appended together so that the new contacts are
+ * notified rather than their stand-ins.
+ */
+record AgencyRequestEventMapper(
+    CommandContext change, String caseId, PartnershipData.Journal journal) {
+
+  List<JournalEvent> eventsFor(Command.AskAgencies askAgencies) {
+    List<JournalEvent> all = new ArrayList<>();
+    Set<String> fresh = new TreeSet<>(askAgencies.agencies());
+    fresh.removeAll(alreadyAsked(askAgencies));
+    if (!fresh.isEmpty()) {
+      all.add(new JournalEvent.AgenciesNamed(askAgencies.review(), fresh));
+    }
+    askAgencies
+        .contacts()
+        .forEach(
+            (agency, person) -> {
+              change.requireKnownPerson(person);
+              all.add(new JournalEvent.TakesPart(agency, person, true));
+            });
+    askAgencies
+        .words()
+        .ifPresent(
+            words ->
+                all.add(
+                    asking(
+                        askAgencies,
+                        askAgencies.agencies().isEmpty()
+                            ? alreadyAsked(askAgencies)
+                            : askAgencies.agencies(),
+                        Optional.empty(),
+                        Map.of(AgenciesAsked.WORDS, new Value.Text(words)))));
+    askAgencies
+        .days()
+        .forEach(
+            (agency, day) ->
+                all.add(asking(askAgencies, Set.of(agency), Optional.of(day), Map.of())));
+    if (all.isEmpty()) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.input("agencies", "Choose at least one agency that is not asked yet."))));
+    }
+    return all;
+  }
+
+  private static AgenciesAsked asking(
+      Command.AskAgencies askAgencies,
+      Set<String> agencies,
+      Optional<LocalDate> day,
+      Map<String, Value> answers) {
+    return new AgenciesAsked(
+        askAgencies.review(), askAgencies.step(), agencies, day, false, answers);
+  }
+
+  /** Returns the agencies that have already been asked. */
+  private Set<String> alreadyAsked(Command.AskAgencies askAgencies) {
+    return change
+        .data()
+        .cachedAssessment(caseId, journal)
+        .flatMap(now -> now.review(askAgencies.review()))
+        .flatMap(review -> review.step(askAgencies.step()))
+        .<Set<String>>map(StepStatus::agencies)
+        .orElse(Set.of());
+  }
+}

@@ -1,0 +1,62 @@
+package org.candour.application.cases;
+
+import java.util.List;
+import org.candour.application.command.Command;
+import org.candour.application.journal.PersonalValueEraser;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.store.CaseAccessProjection;
+import org.candour.application.store.CaseRow;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+
+/** Erases personal data from a case, then rebuilds its projections from what remains. */
+record CaseEraser(CaseCommandHandler cases) {
+
+  CaseCommandHandler.UpdatedCase erase(
+      CaseRow row, PartnershipData.Journal journal, Command.Erase erase) {
+    return erase(row, journal, List.of(PersonalValueEraser.toEvent(erase, journal.entries())));
+  }
+
+  CaseCommandHandler.UpdatedCase erase(
+      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> what) {
+    List<JournalEntry> entries =
+        CommandContext.requireAccepted(
+            Engine.validate(
+                cases.change().data().asCaseFile(row.id(), journal),
+                cases.change().proposal(what).notBefore(journal.entries())));
+    PartnershipId partnership = cases.change().partnership();
+    cases
+        .change()
+        .writer()
+        .append(row.id(), entries, journal.head(), cases.change().caller().framework());
+    new PersonalValueEraser(partnership, cases.change().tx())
+        .remove(row.id(), journal.entries(), what, cases.change().now());
+    CaseCommandHandler.UpdatedCase left = reloadAndReproject(row);
+    cases.enqueueWebhooks(row.id(), left.entries(), left.assessment(), entries);
+    return left;
+  }
+
+  private CaseCommandHandler.UpdatedCase reloadAndReproject(CaseRow row) {
+    PartnershipData.Journal left =
+        cases.change().data().journal(JournalSubject.ofCase(row.id()), row.id());
+    cases.change().data().markChanged(row.id());
+    CaseFile caseFile = cases.change().data().asCaseFile(row.id(), left);
+    Assessment after = Engine.assess(caseFile, cases.latest(left.entries()), cases.change().now());
+    cases
+        .change()
+        .writer()
+        .updateCase(
+            row.id(),
+            after,
+            left.head(),
+            CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
+            caseFile.calendar());
+    return new CaseCommandHandler.UpdatedCase(row, left.entries(), after, left.head());
+  }
+}

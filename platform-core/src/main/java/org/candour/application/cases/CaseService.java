@@ -1,0 +1,137 @@
+package org.candour.application.cases;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.journal.JournalReader;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.ReadKind;
+
+/** Commands and queries on a case. */
+public record CaseService(CommandRunner runner, QueryRunner queries) {
+
+  /** Makes a referral, which creates a case with its first review. */
+  public Outcome<CaseView> refer(TenantUser who, Command.Refer command, CommandOptions terms) {
+    return runner.write(
+        who,
+        command,
+        terms,
+        Optional.empty(),
+        act -> toResult(act.request(), new CaseCommandHandler(act).refer(command)),
+        where -> replay(who, where));
+  }
+
+  /** Executes a command on a case. */
+  public Outcome<CaseView> execute(
+      TenantUser who, String reference, Command.OnCase command, CommandOptions terms) {
+    return runner.write(
+        who,
+        command,
+        terms,
+        Optional.of(reference),
+        act -> {
+          CaseCommandHandler entries = new CaseCommandHandler(act);
+          RequestContext.OpenedCase opened = entries.find(reference);
+          if (act.isStale(command, opened.journal().head())) {
+            throw new RollbackException(new Outcome.Changed<>(currentView(act.request(), opened)));
+          }
+          return toResult(act.request(), entries.onCase(opened.row(), opened.journal(), command));
+        },
+        where -> replay(who, where));
+  }
+
+  private static CommandRunner.Written<CaseView> toResult(
+      RequestContext request, CaseCommandHandler.UpdatedCase grown) {
+    CaseView view =
+        new CaseViewBuilder(request)
+            .ofCase(
+                grown.row().id(),
+                new PartnershipData.Journal(grown.entries(), grown.head()),
+                grown.assessment(),
+                grown.assessment());
+    return new CommandRunner.Written<>(view, grown.row().reference());
+  }
+
+  private Outcome<CaseView> replay(TenantUser who, String reference) {
+    return view(who, reference)
+        .<Outcome<CaseView>>map(Outcome.Done::new)
+        .orElseGet(() -> new Outcome.NotFound<>("case"));
+  }
+
+  /** Returns the current view of a case and logs the access. */
+  public Optional<CaseView> view(TenantUser who, String reference) {
+    return view(who, reference, ReadKind.CASE);
+  }
+
+  /** Returns the current view of a case and logs an access of the given kind. */
+  public Optional<CaseView> view(TenantUser who, String reference, ReadKind what) {
+    return queries.ofCase(
+        who, what, reference, (request, opened) -> Optional.of(currentView(request, opened)));
+  }
+
+  /** A case view, with whether the hash chain verifies against the stored bytes. */
+  public record Verified(CaseView view, boolean holds) {}
+
+  /** Returns the current view of a case with its journal verified, and logs the access. */
+  public Optional<Verified> verified(TenantUser who, String reference) {
+    return queries.ofCase(
+        who,
+        ReadKind.CASE,
+        reference,
+        (request, opened) ->
+            Optional.of(
+                new Verified(currentView(request, opened), isIntact(request, opened.row().id()))));
+  }
+
+  private static boolean isIntact(RequestContext request, String id) {
+    return JournalReader.isIntact(
+        request.partnership(), request.tx().journals().of(request.partnership(), id));
+  }
+
+  /** Returns a case as it was known at an instant, and logs the access. */
+  public Optional<CaseView> view(TenantUser who, String reference, Instant asKnownAt) {
+    return queries.ofCase(
+        who,
+        ReadKind.CASE,
+        reference,
+        (request, opened) ->
+            Optional.of(new CaseViewBuilder(request).ofCase(opened, Optional.of(asKnownAt))));
+  }
+
+  private static CaseView currentView(RequestContext request, RequestContext.OpenedCase opened) {
+    return new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+  }
+
+  /** Assembles a paper of a review on demand, and logs the access or its refusal. */
+  public Optional<PaperView> paper(TenantUser who, String reference, String review, String paper) {
+    return queries.ofCase(
+        who,
+        ReadKind.PAPER,
+        reference,
+        (request, opened) ->
+            PaperView.of(currentView(request, opened), review, paper, request.now()),
+        CaseService::recordPaper);
+  }
+
+  private static void recordPaper(RequestContext request, CaseRow row, PaperView shown) {
+    shown
+        .paper()
+        .ifPresent(
+            paperStatus ->
+                request
+                    .accessLog()
+                    .logPaper(
+                        request.caller(),
+                        paperStatus.paper().name(),
+                        !paperStatus.against().isEmpty(),
+                        row.id()));
+  }
+}

@@ -1,0 +1,149 @@
+package org.candour.application.cases;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.CaseMeetingRow;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.access.VisibleCase;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.LazyList;
+import org.candour.engine.participants.AccessManagementRights;
+import org.candour.engine.validation.Authority;
+
+/** Builds the {@link CaseView} for a user. */
+public record CaseViewBuilder(RequestContext request) {
+  /** The id of the fact that holds the case's pseudonym. */
+  static final String KNOWN_AS = "known-as";
+
+  private PartnershipId partnership() {
+    return request.partnership();
+  }
+
+  /**
+   * Returns the case filtered to what the caller may see.
+   *
+   * @param whole the unfiltered assessment at the time being viewed
+   * @param current the current assessment
+   */
+  public CaseView ofCase(
+      String id, PartnershipData.Journal journal, Assessment whole, Assessment current) {
+    CaseFile caseFile = request.data().asCaseFile(id, journal);
+    PersonId person = request.person();
+    VisibleCase visible = Engine.visibleTo(caseFile, whole, current, person);
+    Assessment assessment = visible.assessment();
+    return new CaseView(
+        request.caller(),
+        id,
+        assessment.reference().orElse(""),
+        title(
+            visible.toDeclare().isEmpty() ? assessment.facts() : whole.facts(),
+            assessment.reference().orElse("")),
+        framework(assessment),
+        request.data().history(),
+        assessment,
+        visible.journal(),
+        visible.toDeclare().isEmpty()
+            ? links(id).stream().filter(link -> isSeen(link, visible)).toList()
+            : List.of(),
+        request.data().names(),
+        visible.unseen(),
+        visible.withheld(),
+        visible.partly(),
+        answered(visible.journal()),
+        new LazyList<>(() -> List.copyOf(Engine.assignedTasks(caseFile, assessment, person))),
+        visible.papers(),
+        visible.toDeclare(),
+        visible.limited(),
+        accessManagement(caseFile, current),
+        JournalWriter.tag(journal.head()).hex());
+  }
+
+  private Set<Long> answered(List<JournalEntry> journal) {
+    return journal.stream()
+        .filter(
+            entry ->
+                Authority.isPersonalStatement(
+                    entry, request.data().history(), request.data().appointments()))
+        .map(JournalEntry::place)
+        .collect(Collectors.toSet());
+  }
+
+  private CaseView.AccessManagement accessManagement(CaseFile caseFile, Assessment current) {
+    PersonId by = request.person();
+    boolean answers = Engine.decidesAccessRequests(caseFile, current, by);
+    return new CaseView.AccessManagement(
+        answers
+            || Engine.mayDeclareConflicts(caseFile, current, by)
+            || namesRepresentatives(caseFile, current),
+        answers ? Engine.access(caseFile).waiting().size() : 0);
+  }
+
+  /** Returns whether the caller may name representatives for any agency in the case. */
+  private boolean namesRepresentatives(CaseFile caseFile, Assessment current) {
+    Authority today =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Framework framework = request.caller().framework();
+    return !new AccessManagementRights(framework, today, current, request.person())
+        .managedAgencies(caseFile)
+        .isEmpty();
+  }
+
+  private static boolean isSeen(CaseView.MeetingLink link, VisibleCase visible) {
+    return !visible.limited().contains(link.review())
+        && visible.unseen().stream()
+            .noneMatch(u -> u.review().equals(link.review()) && u.step().id().equals(link.step()));
+  }
+
+  public static String title(Facts facts, String reference) {
+    return facts.of(KNOWN_AS) instanceof Value.Text text ? text.text() : "Case " + reference;
+  }
+
+  private Framework framework(Assessment assessment) {
+    return JournalWriter.newest(assessment)
+        .flatMap(r -> request.data().history().version(r.version()))
+        .or(() -> request.data().history().on(LondonTime.dayOf(request.now())))
+        .orElseThrow();
+  }
+
+  private List<CaseView.MeetingLink> links(String id) {
+    return request.data().isNew(id)
+        ? List.of()
+        : request.tx().meetings().ofCase(partnership(), id).stream()
+            .filter(row -> !row.meeting().calledOff())
+            .map(this::link)
+            .toList();
+  }
+
+  private CaseView.MeetingLink link(CaseMeetingRow row) {
+    return new CaseView.MeetingLink(
+        row.meeting().body(),
+        request.bodyName(row.meeting().body()),
+        row.meeting().meeting(),
+        row.item().item(),
+        row.item().review().orElse(""),
+        row.item().step().orElse(""),
+        row.meeting().starts(),
+        request.data().calendar().closed(LondonTime.dayOf(row.meeting().startsAt())));
+  }
+
+  /** Returns the view of an accessible case, either now or as known at an instant. */
+  public CaseView ofCase(RequestContext.OpenedCase opened, Optional<Instant> knownAt) {
+    Assessment whole =
+        knownAt.map(at -> Engine.assess(opened.caseFile(), at, at)).orElse(opened.assessment());
+    return ofCase(opened.row().id(), opened.journal(), whole, opened.assessment());
+  }
+}

@@ -1,0 +1,50 @@
+package org.candour.application.cases;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.CaseSetAside;
+import org.candour.domain.rule.Reason;
+
+/**
+ * Builds the event that sets aside a case opened by mistake.
+ *
+ * <p>If it duplicates another case, the caller must have access to that one. The refusal does not
+ * reveal whether an inaccessible case exists.
+ */
+record SetAsideEventMapper(CommandContext change) {
+
+  CaseSetAside of(Command.SetAside setAside) {
+    return new CaseSetAside(
+        setAside.instead().map(this::reference),
+        Map.of("reason", new Value.Text(setAside.reason())));
+  }
+
+  /** Resolves the entered reference to its stored form. */
+  private String reference(String typed) {
+    RequestContext.OpenedCase other =
+        change
+            .request()
+            .open(typed)
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity("instead", "No such case is open to you here.")
+                            .withRemedy("Check the reference, or leave it out.")));
+    if (other.assessment().mistake().isPresent()) {
+      throw refused(
+          Reason.integrity("instead", "That case was opened by mistake too.")
+              .withRemedy("Give the reference of the case that goes on."));
+    }
+    return other.row().reference();
+  }
+
+  private static RollbackException refused(Reason reason) {
+    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+  }
+}

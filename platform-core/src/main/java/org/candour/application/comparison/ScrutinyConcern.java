@@ -1,0 +1,52 @@
+package org.candour.application.comparison;
+
+import java.util.Arrays;
+import java.util.Optional;
+import org.candour.engine.scrutiny.ReviewFigures;
+
+/** A warning sign that a scrutineer looks for in a review. */
+public enum ScrutinyConcern {
+  LATE("late", "Time limits met late or passed"),
+  OVERDUE("overdue", "Time limits overdue now"),
+  INQUORATE("inquorate", "Decisions of meetings that were not quorate"),
+  DISSENT("dissent", "Votes against, and disagreements"),
+  OVERRIDDEN("overridden", "Rules set aside with a reason"),
+  EXTENDED("extended", "Time limits extended"),
+  UNANSWERED("unanswered", "Challenges not answered yet");
+
+  private final String code;
+  private final String label;
+
+  ScrutinyConcern(String code, String label) {
+    this.code = code;
+    this.label = label;
+  }
+
+  /** Returns the code used in URLs. */
+  public String code() {
+    return code;
+  }
+
+  public static Optional<ScrutinyConcern> of(String code) {
+    return Arrays.stream(values())
+        .filter(scrutinyConcern -> scrutinyConcern.code.equals(code))
+        .findFirst();
+  }
+
+  public String label() {
+    return label;
+  }
+
+  /** Returns the number of occurrences in a review. */
+  public int in(ReviewFigures review) {
+    return switch (this) {
+      case LATE -> review.limits().late();
+      case OVERDUE -> review.limits().overdue();
+      case INQUORATE -> review.inquorate();
+      case DISSENT -> review.dissents();
+      case OVERRIDDEN -> review.overridden();
+      case EXTENDED -> review.extensions();
+      case UNANSWERED -> review.unanswered();
+    };
+  }
+}

@@ -1,0 +1,325 @@
+package org.candour.application.erasure;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.command.StoredNames;
+import org.candour.application.journal.JournalFormat;
+import org.candour.application.journal.Redactor;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.Ids;
+import org.candour.application.store.minutes.MinutesTextRow;
+import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.application.store.returns.DraftReturnRepository;
+import org.candour.application.store.returns.ReturnApprovalRow;
+import org.candour.application.store.returns.ReturnKey;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Erasure;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.retention.MeetingRecords;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.text.CaseEntryFormatter;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.text.PartnershipEntryFormatter;
+import org.candour.proof.ByteString;
+
+/**
+ * Lists what is stored in a scope. It walks the journals' personal values and not a list of entry
+ * kinds, so a new kind of entry can be erased without a change here.
+ */
+record InventoryBuilder(RequestContext request) {
+  private static final ByteString MARKER = ByteString.utf8(Redactor.MARKER);
+
+  Inventory ofCase(RequestContext.OpenedCase opened) {
+    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    Map<Long, JournalEntry> visible =
+        view.history().stream().collect(Collectors.toMap(JournalEntry::place, entry -> entry));
+    CaseEntryFormatter words = view.words();
+    List<Inventory.Target> targets = new ArrayList<>();
+    for (JournalEntry entry : opened.journal().entries()) {
+      List<Erasure> hidden = new ArrayList<>(RetentionStatus.personal(entry));
+      JournalEntry shown = visible.get(entry.place());
+      if (shown != null && !hidden.isEmpty()) {
+        List<Erasure> readable = RetentionStatus.personal(shown);
+        hidden.removeAll(readable);
+        Map<String, String> labels =
+            words.fields(shown).stream().collect(Collectors.toMap(Field::id, Field::label));
+        targets.addAll(
+            values(
+                entry,
+                readable,
+                field -> words.title(shown) + ": " + labels.getOrDefault(field, field)));
+      }
+      if (!hidden.isEmpty()) {
+        String label =
+            entry.what().attachedFile().isPresent()
+                ? "A file that you cannot see"
+                : "Answers that you cannot see";
+        targets.add(target(entry, hidden, label, true));
+      }
+    }
+    String caseId = opened.row().id();
+    for (ReturnKey draft : request.tx().erasures().draftReturns(request.partnership(), caseId)) {
+      draftReturn(draft, opened).ifPresent(targets::add);
+    }
+    privateNotes(caseId).ifPresent(targets::add);
+    return new Inventory(
+        "Case " + opened.row().reference(), caseId, opened.journal().entries(), targets);
+  }
+
+  private Optional<Inventory.Target> draftReturn(
+      ReturnKey draft, RequestContext.OpenedCase opened) {
+    ByteString erased = ByteString.of(JournalFormat.writeValue(new Value.Text(Redactor.MARKER)));
+    DraftReturnRepository returns = request.tx().draftReturns();
+    boolean hasAnswers =
+        returns.of(request.partnership(), draft).stream()
+            .anyMatch(row -> !row.content().equals(erased));
+    if (!hasAnswers
+        && returns
+            .findApproval(request.partnership(), draft)
+            .flatMap(ReturnApprovalRow::handedBack)
+            .isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Step> step =
+        opened
+            .assessment()
+            .review(draft.review())
+            .flatMap(review -> review.type().step(draft.step()));
+    Optional<String> noticeField =
+        step.stream()
+            .flatMap(found -> found.asks().stream())
+            .map(PathwayQuestion::field)
+            .filter(field -> field.kind() == FieldKind.NARRATIVE || field.kind() == FieldKind.TEXT)
+            .map(Field::id)
+            .findFirst();
+    StoredData.Item item =
+        new StoredData.Item(
+            String.join(".", "return", draft.review(), draft.step(), draft.agency()),
+            Optional.empty(),
+            "Draft return: " + FrameworkNames.agency(request.caller().framework(), draft.agency()),
+            "Not sent, for “"
+                + step.map(Step::name).orElse(draft.step())
+                + "”."
+                + (noticeField.isPresent()
+                    ? " The agency will see that its draft was erased."
+                    : ""),
+            true);
+    return Optional.of(new Inventory.DraftReturn(item, draft, noticeField));
+  }
+
+  private Optional<Inventory.Target> privateNotes(String caseId) {
+    List<OwnNoteRow> notes =
+        request.tx().erasures().privateNotes(request.partnership(), caseId).stream()
+            .filter(note -> !note.content().equals(MARKER))
+            .toList();
+    StoredData.Item item =
+        new StoredData.Item(
+            "private-notes",
+            Optional.empty(),
+            "All private notes on this case (" + notes.size() + ")",
+            "Each author will see that their note was erased.",
+            true);
+    return notes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Inventory.PrivateNotes(item, notes));
+  }
+
+  /** Leaves out whatever belongs to a case that the caller has no access to. */
+  Optional<Inventory> ofMeeting(String body, String meeting) {
+    List<JournalEntry> journal = bodyJournal(body);
+    List<JournalEntry> entries = MeetingRecords.in(journal).get(meeting);
+    if (entries == null) {
+      return Optional.empty();
+    }
+    Map<String, String> caseByItem = new HashMap<>();
+    for (JournalEntry entry : entries) {
+      if (entry.what() instanceof JournalEvent.ItemListed item) {
+        caseByItem.put(item.item(), item.caseId());
+      }
+    }
+    List<Inventory.Target> targets = new ArrayList<>();
+    for (JournalEntry entry : entries) {
+      List<Erasure> accessible =
+          RetentionStatus.personal(entry).stream()
+              .filter(
+                  value ->
+                      MeetingRecords.casesOf(value, entries).stream().allMatch(request::hasAccess))
+              .toList();
+      targets.addAll(
+          values(entry, accessible, field -> meetingLabel(entry.what(), field, caseByItem)));
+    }
+    for (MinutesTextRow row : request.tx().minutes().of(request.partnership(), body, meeting)) {
+      Optional<String> caseId = Optional.ofNullable(caseByItem.get(row.part()));
+      if (caseId.map(request::hasAccess).orElse(true)
+          && row.content().length() > 0
+          && !row.content().equals(MARKER)) {
+        StoredData.Item item =
+            new StoredData.Item(
+                "minutes." + row.part(),
+                Optional.empty(),
+                "Draft minutes: " + partName(row.part(), caseByItem),
+                "Saved by " + name(row.person()) + ", " + LondonTime.format(row.at()),
+                false);
+        targets.add(new Inventory.DraftMinutes(item, row, caseId));
+      }
+    }
+    String day =
+        request
+            .tx()
+            .meetings()
+            .find(request.partnership(), body, meeting)
+            .map(row -> ", " + LondonTime.format(LondonTime.dayOf(row.startsAt())))
+            .orElse("");
+    return Optional.of(
+        new Inventory(request.bodyName(body) + day, Ids.ofBody(body), journal, targets));
+  }
+
+  private String meetingLabel(JournalEvent event, String field, Map<String, String> caseByItem) {
+    if (event instanceof JournalEvent.MinutesSent) {
+      return "Minutes sent to the chair: " + partName(field, caseByItem);
+    }
+    if (event instanceof JournalEvent.MinutesAnswered) {
+      return "The chair’s comment on the minutes";
+    }
+    return bodyLabel(event, field);
+  }
+
+  private String bodyLabel(JournalEvent event, String field) {
+    if (event instanceof JournalEvent.DutyDone done) {
+      RecurringDuty duty = request.caller().framework().duties().get(done.duty());
+      return (duty == null ? humanise(done.duty()) : duty.name()) + ": " + fieldName(field);
+    }
+    if (event instanceof JournalEvent.ValuesErased) {
+      return "Reason for an erasure";
+    }
+    return humanise(StoredNames.of(event.getClass())) + ": " + fieldName(field);
+  }
+
+  private String partName(String part, Map<String, String> caseByItem) {
+    return Optional.ofNullable(caseByItem.get(part))
+        .flatMap(caseId -> request.tx().cases().byId(request.partnership(), caseId))
+        .map(row -> "Case " + row.reference())
+        .orElseGet(() -> fieldName(part));
+  }
+
+  /** The partnership's own journal, and the entries of bodies that belong to no meeting. */
+  Inventory ofPartnership() {
+    List<JournalEntry> journal = PartnershipJournal.of(request).journal().entries();
+    PartnershipEntryFormatter words =
+        new PartnershipEntryFormatter(
+            request.caller().framework(),
+            Engine.roster(journal, Instant.MAX),
+            request.data().names(),
+            journal);
+    List<Inventory.Target> targets = new ArrayList<>();
+    for (JournalEntry entry : journal) {
+      targets.addAll(
+          values(
+              entry,
+              RetentionStatus.personal(entry),
+              field -> words.title(entry) + ": " + words.label(field)));
+    }
+    Set<String> bodies = new TreeSet<>(Set.of(BodyFile.NO_BODY));
+    request
+        .data()
+        .history()
+        .versions()
+        .forEach(version -> bodies.addAll(version.bodies().keySet()));
+    for (String body : bodies) {
+      List<JournalEntry> entries = bodyJournal(body);
+      Set<Long> ofMeetings =
+          MeetingRecords.in(entries).values().stream()
+              .flatMap(List::stream)
+              .map(JournalEntry::place)
+              .collect(Collectors.toSet());
+      for (JournalEntry entry : entries) {
+        if (!ofMeetings.contains(entry.place())) {
+          targets.addAll(
+              values(
+                  entry, RetentionStatus.personal(entry), field -> bodyLabel(entry.what(), field)));
+        }
+      }
+    }
+    return new Inventory(
+        "People, policy and recurring tasks",
+        Ids.ofPartnership(request.partnership()),
+        journal,
+        targets);
+  }
+
+  private List<JournalEntry> bodyJournal(String body) {
+    return request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+  }
+
+  /** One item for each value, except that the name and hash of a file are one item. */
+  private List<Inventory.Target> values(
+      JournalEntry entry, List<Erasure> values, UnaryOperator<String> label) {
+    List<Inventory.Target> targets = new ArrayList<>();
+    List<Erasure> file = new ArrayList<>();
+    for (Erasure value : values) {
+      if (entry.what().attachedFile().isPresent()
+          && Set.of(AttachedFile.NAME, AttachedFile.HASH).contains(value.field())) {
+        file.add(value);
+      } else {
+        targets.add(target(entry, List.of(value), label.apply(value.field()), false));
+      }
+    }
+    if (!file.isEmpty()) {
+      targets.add(target(entry, file, "Attached file", false));
+    }
+    return targets;
+  }
+
+  private Inventory.Target target(
+      JournalEntry entry, List<Erasure> values, String label, boolean hidden) {
+    String detail =
+        "Entry "
+            + entry.place()
+            + ", recorded by "
+            + name(entry.stamp().by().person())
+            + ", "
+            + LondonTime.format(entry.stamp().recorded());
+    return new Inventory.Values(
+        new StoredData.Item(
+            values.get(0).value(), Optional.of(entry.place()), label, detail, hidden),
+        entry.subject(),
+        values);
+  }
+
+  private String name(PersonId person) {
+    return request.data().names().getOrDefault(person.value(), "the service");
+  }
+
+  private static String fieldName(String field) {
+    return field.equals("why") ? "Reason" : humanise(field);
+  }
+
+  /** Turns "other-business" into "Other business". */
+  private static String humanise(String id) {
+    return id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1).replace('-', ' ');
+  }
+}

@@ -1,0 +1,135 @@
+package org.candour.application.erasure;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.command.Outcome;
+import org.candour.application.journal.DraftRedaction;
+import org.candour.application.journal.JournalFormat;
+import org.candour.application.journal.Redactor;
+import org.candour.application.meetings.BodyJournal;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.Ids;
+import org.candour.application.store.returns.DraftAnswerRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Erasure;
+import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.Engine;
+import org.candour.engine.retention.MeetingRecords;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.proof.ByteString;
+
+/**
+ * Erases chosen items in one transaction. Every erasure is a journal entry with its reason, even if
+ * only drafts are erased, so the engine's rules on authority and holds apply to all of them.
+ */
+record ItemEraser(CommandContext change, ErasureScope scope) {
+  private static final ByteString MARKER = ByteString.utf8(Redactor.MARKER);
+
+  void erase(List<Inventory.Target> targets, String reason) {
+    Map<JournalSubject, List<Erasure>> byJournal = new TreeMap<>();
+    int drafts = 0;
+    for (Inventory.Target target : targets) {
+      if (target instanceof Inventory.Values values) {
+        byJournal
+            .computeIfAbsent(values.journal(), journal -> new ArrayList<>())
+            .addAll(values.values());
+      } else {
+        eraseDraft(target);
+        drafts++;
+      }
+    }
+    Map<String, Value> answers = new HashMap<>();
+    answers.put(JournalEvent.OfRecord.REASON, new Value.Text(reason));
+    if (drafts > 0) {
+      answers.put(ValuesErased.DRAFTS, new Value.Whole(drafts));
+    }
+    List<Erasure> all = byJournal.values().stream().flatMap(List::stream).toList();
+    if (scope instanceof ErasureScope.Case record) {
+      CaseCommandHandler cases = new CaseCommandHandler(change);
+      RequestContext.OpenedCase opened = cases.find(record.reference());
+      cases.erase(opened.row(), opened.journal(), List.of(new ValuesErased(all, answers)));
+    } else if (scope instanceof ErasureScope.Meeting meeting) {
+      new BodyJournal(change, meeting.body()).eraseValues(new ValuesErased(all, answers));
+    } else {
+      byJournal.forEach(
+          (journal, values) -> eraseOutsideMeetings(journal, new ValuesErased(values, answers)));
+    }
+  }
+
+  private void eraseOutsideMeetings(JournalSubject journal, ValuesErased erasure) {
+    if (journal.kind() == JournalSubject.Kind.BODY) {
+      new BodyJournal(change, journal.id()).eraseValues(erasure);
+    } else {
+      PartnershipJournal people = PartnershipJournal.of(change.request());
+      people.erase(
+          people.journal(), change.proposal(List.of(erasure)), change.caller().framework());
+      change.data().invalidateNames();
+    }
+  }
+
+  /** Leaves the marker behind, so the author learns why the text has gone. */
+  private void eraseDraft(Inventory.Target target) {
+    PartnershipId partnership = change.partnership();
+    if (target instanceof Inventory.DraftReturn draft) {
+      change.tx().draftReturns().remove(partnership, draft.draft());
+      ByteString notice = ByteString.of(JournalFormat.writeValue(new Value.Text(Redactor.MARKER)));
+      draft
+          .noticeField()
+          .ifPresent(
+              field ->
+                  change
+                      .tx()
+                      .draftReturns()
+                      .put(
+                          partnership,
+                          draft.draft(),
+                          new DraftAnswerRow(field, 1, change.person(), change.now(), notice)));
+    } else if (target instanceof Inventory.PrivateNotes notes) {
+      notes
+          .notes()
+          .forEach(note -> change.tx().ownNotes().put(partnership, note.withContent(MARKER)));
+    } else if (target instanceof Inventory.DraftMinutes minutes) {
+      refuseIfOnHold(minutes);
+      DraftRedaction.requireWritten(
+          change.tx().minutes().put(partnership, minutes.row().revised(MARKER)));
+    }
+  }
+
+  /** The engine cannot see drafts, so it cannot tell which meeting or case they belong to. */
+  private void refuseIfOnHold(Inventory.DraftMinutes minutes) {
+    String body = minutes.row().body();
+    List<JournalEntry> journal =
+        change.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+    boolean meetingHeld =
+        RetentionStatus.hold(
+                MeetingRecords.in(journal).getOrDefault(minutes.row().meeting(), List.of()))
+            .isPresent();
+    boolean caseHeld =
+        minutes
+            .caseId()
+            .flatMap(id -> Engine.erasureHold(change.data().caseFile(id, change.now()).caseFile()))
+            .isPresent();
+    if (meetingHeld || caseHeld) {
+      Reason held =
+          Reason.integrity(
+                  "record",
+                  "The "
+                      + (meetingHeld ? "meeting" : "case")
+                      + " is on hold, so its draft minutes cannot be erased.")
+              .withRemedy("Lift the hold first, if it is no longer needed.");
+      throw new RollbackException(new Outcome.Refused<>(List.of(held)));
+    }
+  }
+}

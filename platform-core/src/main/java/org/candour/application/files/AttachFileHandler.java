@@ -1,0 +1,156 @@
+package org.candour.application.files;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.meetings.MeetingFiles;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.Ids;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.FileAttached;
+import org.candour.domain.journal.JournalEvent.MeetingFileAttached;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.engine.Engine;
+
+/** Validates and records the attachment of one file in a journal. */
+record AttachFileHandler(
+    CommandRunner runner,
+    QueryRunner queries,
+    TenantUser who,
+    AttachmentTarget where,
+    CommandOptions terms) {
+  /** A placeholder file, used to check permission before the upload is read. */
+  private static final UploadReceiver.ReceivedFile PLACEHOLDER =
+      new UploadReceiver.ReceivedFile("", "", "", 0, "", "");
+
+  /** Returns whether the attachment would be accepted now. */
+  boolean isAllowed(Optional<Long> replaces) {
+    try {
+      return queries
+          .read(
+              who,
+              request -> {
+                validate(new CommandContext(request, terms), PLACEHOLDER, replaces);
+                return !request.caller().closed();
+              })
+          .orElse(false);
+    } catch (RollbackException refused) {
+      return false;
+    }
+  }
+
+  /** Returns the refusal, and records it like any other. */
+  Outcome<Optional<Long>> refuse(Optional<Long> replaces) {
+    return attach(PLACEHOLDER, replaces);
+  }
+
+  /** Returns the sequence number of the entry, or empty if the request repeats an earlier one. */
+  Outcome<Optional<Long>> attach(UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    return runner.write(
+        who,
+        command(taken, replaces),
+        terms,
+        Optional.of(where.subject()),
+        change ->
+            new CommandRunner.Written<>(
+                Optional.of(write(change, taken, replaces)), where.replyKey()),
+        before -> new Outcome.Done<>(Optional.empty()));
+  }
+
+  private Command.AttachFile command(UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    Optional<ReviewStepKey> of =
+        where instanceof AttachmentTarget.InCase inCase ? inCase.of() : Optional.empty();
+    return new Command.AttachFile(
+        of.map(ReviewStepKey::review),
+        of.map(ReviewStepKey::step),
+        where instanceof AttachmentTarget.InCase otherInCase
+            ? otherInCase.agency()
+            : Optional.empty(),
+        replaces,
+        taken.name(),
+        taken.hash());
+  }
+
+  private void validate(
+      CommandContext change, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
+      MeetingFiles.validate(change, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
+    } else {
+      RequestContext.OpenedCase opened = new CaseCommandHandler(change).find(where.subject());
+      CommandContext.requireAccepted(
+          Engine.validate(
+              opened.caseFile(),
+              opened.assessment(),
+              change.proposal(List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)))));
+    }
+  }
+
+  /** Returns the sequence number of the new entry. */
+  private long write(
+      CommandContext change, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    if (taken.equals(PLACEHOLDER)) {
+      validate(change, taken, replaces);
+      throw new RollbackException(new Outcome.NotFound<>("file"));
+    }
+    String subject;
+    long place;
+    if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
+      subject = Ids.ofBody(atMeeting.body());
+      place = MeetingFiles.attach(change, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
+    } else {
+      CaseCommandHandler entries = new CaseCommandHandler(change);
+      RequestContext.OpenedCase opened = entries.find(where.subject());
+      subject = opened.row().id();
+      List<JournalEntry> all =
+          entries
+              .append(
+                  opened.row(),
+                  opened.journal(),
+                  List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)))
+              .entries();
+      place = all.get(all.size() - 1).place();
+    }
+    if (!change.tx().files().attach(change.partnership(), taken.id(), subject, place)) {
+      throw new IllegalStateException("a file that was taken in is not there");
+    }
+    return place;
+  }
+
+  private static FileAttached inCase(
+      AttachmentTarget.InCase inCase, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    return new FileAttached(
+        inCase.of().map(ReviewStepKey::review),
+        inCase.of().map(ReviewStepKey::step),
+        inCase.agency(),
+        file(taken, replaces),
+        answers(taken));
+  }
+
+  private static MeetingFileAttached atMeeting(
+      AttachmentTarget.AtMeeting atMeeting,
+      UploadReceiver.ReceivedFile taken,
+      Optional<Long> replaces) {
+    return new MeetingFileAttached(atMeeting.meeting(), file(taken, replaces), answers(taken));
+  }
+
+  private static AttachedFile file(UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    return new AttachedFile(taken.id(), taken.type(), taken.length(), taken.sealed(), replaces);
+  }
+
+  private static Map<String, Value> answers(UploadReceiver.ReceivedFile taken) {
+    return Map.of(
+        AttachedFile.NAME, new Value.Text(taken.name()),
+        AttachedFile.HASH, new Value.Text(taken.hash()));
+  }
+}

@@ -1,0 +1,246 @@
+package org.candour.application.files;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.meetings.MeetingFiles;
+import org.candour.application.meetings.MeetingService;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.Ids;
+import org.candour.application.store.ReadKind;
+import org.candour.application.store.Store;
+import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRow;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Attaches, lists, opens and erases the files of a case, step or meeting. A file is visible to the
+ * users who may see the answer it belongs to.
+ */
+@ApplicationScoped
+public class AttachmentService {
+  private final Store store;
+  private final FileStorageConfig vault;
+  private final CommandRunner runner;
+  private final QueryRunner queries;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected AttachmentService() {
+    this.store = null;
+    this.vault = null;
+    this.runner = null;
+    this.queries = null;
+  }
+
+  @Inject
+  public AttachmentService(
+      Store store, ReferenceDataCache policies, InstantSource clock, FileStorageConfig vault) {
+    this.store = store;
+    this.vault = vault;
+    this.runner = new CommandRunner(store, policies, clock);
+    this.queries = new QueryRunner(store, policies, clock);
+  }
+
+  /**
+   * Attaches a file from a stream. Permission is checked before reading it and again once it has
+   * been received.
+   *
+   * @throws IOException if the upload is interrupted, in which case nothing is stored
+   */
+  public Outcome<FileView> attach(
+      TenantUser who, AttachmentTarget where, IncomingFile sent, CommandOptions terms)
+      throws IOException {
+    AttachFileHandler attaching = new AttachFileHandler(runner, queries, who, where, terms);
+    if (!attaching.isAllowed(sent.replaces())) {
+      return OutcomeMapper.map(attaching.refuse(sent.replaces()), none -> Optional.empty());
+    }
+    if (sent.length() > vault.largest()) { // rejected without reading any of it
+      RejectedFileException unfit =
+          RejectedFileException.tooLarge(FileNameSanitiser.of(sent.name()), vault.largest());
+      return new Outcome.Refused<>(List.of(unfit.reason()));
+    }
+    UploadReceiver.ReceivedFile taken;
+    try {
+      taken =
+          new UploadReceiver(who.partnership(), store, vault)
+              .receive(sent.name(), sent.content(), queries.now());
+    } catch (RejectedFileException unfit) {
+      return new Outcome.Refused<>(List.of(unfit.reason()));
+    }
+    try {
+      return OutcomeMapper.map(
+          attaching.attach(taken, sent.replaces()),
+          place -> findAttached(who, where, place, taken.hash()));
+    } finally {
+      removeUnlessAttached(who, taken.id());
+    }
+  }
+
+  /**
+   * Deletes the upload if no entry refers to it, because the request was a duplicate, was refused
+   * or failed.
+   */
+  private void removeUnlessAttached(TenantUser who, String id) {
+    store
+        .inTransactionWithRetry(tx -> tx.files().find(who.partnership(), id))
+        .filter(row -> row.place().isEmpty())
+        .ifPresent(new FileRemover(who.partnership(), store, vault)::remove);
+  }
+
+  /** Finds the file that was just attached, or attached earlier under the same idempotency key. */
+  private Optional<FileView> findAttached(
+      TenantUser who, AttachmentTarget where, Optional<Long> place, String hash) {
+    return list(who, where)
+        .flatMap(
+            all ->
+                place.isPresent()
+                    ? all.at(place.get())
+                    : all.files().stream().filter(file -> file.hash().equals(hash)).findFirst());
+  }
+
+  /**
+   * Lists the files of a case or meeting that the user may see, and logs the access. Empty if they
+   * have no access.
+   */
+  public Optional<FilesView> list(TenantUser who, AttachmentTarget where) {
+    return where instanceof AttachmentTarget.AtMeeting meeting
+        ? queries.find(who, ReadKind.MEETING, request -> atMeeting(request, meeting))
+        : queries.ofCase(
+            who,
+            ReadKind.CASE,
+            where.subject(),
+            (request, opened) -> Optional.of(inCase(request, opened)));
+  }
+
+  private FilesView inCase(RequestContext request, RequestContext.OpenedCase opened) {
+    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    return new FilesView(
+        request.caller(),
+        Optional.of(view),
+        Optional.empty(),
+        files(request, opened.row().id(), view.history()),
+        vault.largest());
+  }
+
+  private Optional<FilesView> atMeeting(
+      RequestContext request, AttachmentTarget.AtMeeting atMeeting) {
+    MeetingFiles files = new MeetingFiles(request);
+    return files
+        .open(atMeeting.body(), atMeeting.meeting())
+        .map(
+            view -> {
+              view.cases()
+                  .keySet()
+                  .forEach(
+                      id -> request.accessLog().logAccess(request.caller(), ReadKind.MEETING, id));
+              return new FilesView(
+                  request.caller(),
+                  Optional.empty(),
+                  Optional.of(view),
+                  files(
+                      request,
+                      Ids.ofBody(atMeeting.body()),
+                      files.entries(atMeeting.body(), atMeeting.meeting())),
+                  vault.largest());
+            });
+  }
+
+  /**
+   * Returns the files attached by the given entries.
+   *
+   * @param journal the entries, filtered to what the user may see
+   */
+  public static List<FileView> files(
+      RequestContext request, String subject, List<JournalEntry> journal) {
+    Map<String, FileRow> rows =
+        request.tx().files().of(request.partnership(), subject).stream()
+            .collect(Collectors.toMap(FileRow::id, Function.identity()));
+    Map<String, String> names = request.data().names();
+    return FileView.in(journal, rows, person -> names.getOrDefault(person, person));
+  }
+
+  /**
+   * Opens a file, which may be an earlier version, and logs the access. Empty if there is no such
+   * file that the caller may open.
+   */
+  public Optional<OpenedFile> open(TenantUser who, AttachmentTarget where, String id) {
+    return list(who, where)
+        .flatMap(all -> all.find(id))
+        .filter(file -> file.state() == FileView.State.OPENS)
+        .flatMap(file -> opened(who, where, file));
+  }
+
+  private Optional<OpenedFile> opened(TenantUser who, AttachmentTarget where, FileView file) {
+    Optional<FileRow> row =
+        store.inTransactionWithRetry(tx -> tx.files().find(who.partnership(), file.id()));
+    if (where instanceof AttachmentTarget.InCase) {
+      queries.ofCase(
+          who,
+          ReadKind.FILE,
+          where.subject(),
+          (request, opened) -> Optional.of(file.place()),
+          (request, caseRow, place) ->
+              request.accessLog().logFile(request.caller(), place, caseRow.id()));
+    }
+    return row.flatMap(fileRow -> fileRow.key().map(key -> opened(who, file, fileRow)));
+  }
+
+  private OpenedFile opened(TenantUser who, FileView file, FileRow row) {
+    try {
+      PartnershipId partnership = who.partnership();
+      FileCipher seal =
+          FileCipher.of(row.id(), row.key().orElseThrow(), vault.keys().of(partnership));
+      return new OpenedFile(file, new EncryptedFile(partnership, row, seal, chunkStore(row)));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(
+          "a file cannot be opened with the key that candour.files.key names", e);
+    }
+  }
+
+  private ChunkStore chunkStore(FileRow row) {
+    return row.outside()
+        ? vault
+            .outside()
+            .orElseThrow(
+                () -> new IllegalStateException("the store that holds this file is not set"))
+        : new DatabaseChunkStore(store);
+  }
+
+  /**
+   * Irreversibly erases a file with its name and hash. The journal still shows that a file was
+   * attached.
+   *
+   * @param place the sequence number of the entry that attached it
+   */
+  public Outcome<FilesView> erase(
+      TenantUser who, AttachmentTarget where, long place, String reason, CommandOptions terms) {
+    Command.Erase erase =
+        new Command.Erase(List.of(new Command.Erase.Answer(place, AttachedFile.NAME)), reason);
+    Outcome<?> outcome =
+        where instanceof AttachmentTarget.AtMeeting atMeeting
+            ? new MeetingService(runner, queries)
+                .execute(who, atMeeting.body(), atMeeting.meeting(), erase, terms)
+            : new CaseService(runner, queries).execute(who, where.subject(), erase, terms);
+    return OutcomeMapper.map(outcome, done -> list(who, where));
+  }
+}

@@ -1,0 +1,44 @@
+package org.candour.application.files;
+
+import java.util.Optional;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Paper;
+
+/** The case, step or meeting that a file is attached to. */
+public sealed interface AttachmentTarget {
+
+  /**
+   * A case, or one step of it.
+   *
+   * @param of the step; empty for the case as a whole
+   * @param agency the agency that the file belongs to, in a step where each agency makes a return
+   */
+  record InCase(String reference, Optional<ReviewStepKey> of, Optional<String> agency)
+      implements AttachmentTarget {
+    /** Targets the case as a whole. */
+    public InCase(String reference) {
+      this(reference, Optional.empty(), Optional.empty());
+    }
+
+    /** Targets the referral that started a review. */
+    public static InCase ofReferral(String reference, String review) {
+      return new InCase(
+          reference, Optional.of(new ReviewStepKey(review, Paper.REFERRAL)), Optional.empty());
+    }
+  }
+
+  /** A meeting of a body. */
+  record AtMeeting(String body, String meeting) implements AttachmentTarget {}
+
+  /** Returns the key by which an erasure finds the stored idempotent replies for this target. */
+  default String replyKey() {
+    return this instanceof AtMeeting atMeeting ? atMeeting.meeting() : subject();
+  }
+
+  /** Returns the identifier used in refusals and idempotency keys. */
+  default String subject() {
+    return this instanceof AtMeeting atMeeting
+        ? atMeeting.body() + "/" + atMeeting.meeting()
+        : ((InCase) this).reference();
+  }
+}

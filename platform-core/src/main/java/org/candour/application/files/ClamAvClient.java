@@ -1,0 +1,134 @@
+package org.candour.application.files;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client for a ClamAV daemon. It streams a file with the INSTREAM command while the file is being
+ * uploaded.
+ */
+public record ClamAvClient(InetSocketAddress address) {
+  private static final Logger LOG = Logger.getLogger(ClamAvClient.class.getName());
+  private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+  private static final int READ_TIMEOUT_MILLIS = 120_000;
+  private static final int MAX_RESPONSE_LENGTH = 4096;
+
+  /**
+   * The result of a scan. No response does not mean that the file is clean.
+   *
+   * @param answered whether the whole file was scanned
+   * @param found the name of the detected malware
+   */
+  public record ScanResult(boolean answered, Optional<String> found) {
+    static final ScanResult NONE = new ScanResult(false, Optional.empty());
+  }
+
+  /** Starts scanning one file. */
+  Session begin() {
+    return new Session(address);
+  }
+
+  /** The scan of one file. If the daemon fails, the upload continues. */
+  static final class Session implements AutoCloseable {
+    private @Nullable Socket socket;
+    private @Nullable DataOutputStream out;
+
+    Session(InetSocketAddress address) {
+      try {
+        Socket opened = new Socket();
+        socket = opened;
+        opened.connect(
+            new InetSocketAddress(address.getHostString(), address.getPort()),
+            CONNECT_TIMEOUT_MILLIS);
+        opened.setSoTimeout(READ_TIMEOUT_MILLIS);
+        DataOutputStream to = new DataOutputStream(opened.getOutputStream());
+        to.write("zINSTREAM\0".getBytes(StandardCharsets.US_ASCII));
+        out = to;
+      } catch (IOException e) {
+        LOG.warning(() -> "the scanner at " + address + " cannot be reached: " + e.getMessage());
+      }
+    }
+
+    /** Returns whether the daemon was reachable, regardless of the result. */
+    boolean isConnected() {
+      Socket open = socket;
+      return open != null && open.isConnected();
+    }
+
+    void send(byte[] bytes, int length) {
+      DataOutputStream to = out;
+      if (to == null || length == 0) { // a zero-length chunk would end the stream
+        return;
+      }
+      try {
+        to.writeInt(length);
+        to.write(bytes, 0, length);
+      } catch (IOException hungUp) {
+        out = null; // the file exceeds the daemon's limit; its error is read in end()
+      }
+    }
+
+    ScanResult end() {
+      Socket from = socket;
+      if (from == null || !isConnected()) {
+        return ScanResult.NONE;
+      }
+      try {
+        DataOutputStream to = out;
+        if (to != null) {
+          to.writeInt(0);
+          to.flush();
+        }
+        return read(line(from.getInputStream()));
+      } catch (IOException e) {
+        LOG.log(Level.WARNING, "the scanner did not answer", e);
+        return ScanResult.NONE;
+      }
+    }
+
+    /** Reads a response, which ends at a NUL byte or when the connection closes. */
+    private static String line(InputStream from) throws IOException {
+      ByteArrayOutputStream response = new ByteArrayOutputStream();
+      for (int nextByte = from.read();
+          nextByte > 0 && response.size() < MAX_RESPONSE_LENGTH;
+          nextByte = from.read()) {
+        response.write(nextByte);
+      }
+      return response.toString(StandardCharsets.UTF_8).strip();
+    }
+
+    private static ScanResult read(String line) {
+      if (line.equals("stream: OK")) {
+        return new ScanResult(true, Optional.empty());
+      }
+      if (line.startsWith("stream: ") && line.endsWith(" FOUND")) {
+        return new ScanResult(
+            true,
+            Optional.of(line.substring("stream: ".length(), line.length() - " FOUND".length())));
+      }
+      LOG.warning(() -> "the scanner did not look at a file: " + line);
+      return ScanResult.NONE;
+    }
+
+    @Override
+    public void close() {
+      Socket open = socket;
+      if (open != null) {
+        try {
+          open.close();
+        } catch (IOException e) {
+          LOG.log(Level.FINE, "the connection to the scanner did not close", e);
+        }
+      }
+    }
+  }
+}

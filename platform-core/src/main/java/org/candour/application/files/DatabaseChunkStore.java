@@ -1,0 +1,34 @@
+package org.candour.application.files;
+
+import java.io.IOException;
+import org.candour.application.store.Store;
+import org.candour.application.store.files.ChunkStore;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/**
+ * Stores chunks in the database, one transaction each, so that a slow upload or download does not
+ * hold a connection.
+ */
+record DatabaseChunkStore(Store store) implements ChunkStore {
+
+  @Override
+  public void put(PartnershipId partnership, String file, int number, ByteString piece) {
+    store.inTransactionWithRetry(
+        tx -> {
+          tx.files().put(partnership, file, number, piece);
+          return true;
+        });
+  }
+
+  @Override
+  public ByteString get(PartnershipId partnership, String file, int number) throws IOException {
+    return store
+        .inIdempotentTransaction(tx -> tx.files().chunk(partnership, file, number))
+        .orElseThrow(() -> new IOException("piece " + number + " of a file is not there"));
+  }
+
+  /** Does nothing, because chunks are deleted with their file's row. */
+  @Override
+  public void remove(PartnershipId partnership, String file, int number) {}
+}

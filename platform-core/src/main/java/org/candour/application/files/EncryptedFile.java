@@ -1,0 +1,28 @@
+package org.candour.application.files;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.GeneralSecurityException;
+import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRow;
+import org.candour.domain.tenancy.PartnershipId;
+
+/** A stored, encrypted file with the cipher that decrypts it. */
+record EncryptedFile(PartnershipId p, FileRow row, FileCipher seal, ChunkStore pieces) {
+
+  /** Writes the whole file, with one write call per chunk. */
+  void writeTo(OutputStream out) throws IOException {
+    for (int number = 0; number < row.pieces(); number++) {
+      out.write(decryptChunk(number));
+    }
+  }
+
+  private byte[] decryptChunk(int number) throws IOException {
+    try {
+      byte[] sealed = pieces.get(p, row.id(), number).array();
+      return seal.decrypt(number, number == row.pieces() - 1, sealed);
+    } catch (GeneralSecurityException e) {
+      throw new IOException("piece " + number + " of a file is not as it was kept", e);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package org.candour.application.files;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.candour.application.request.Clocks;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredPartnership;
+import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRow;
+import org.candour.application.store.files.FileRow.Scan;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Background file maintenance, run on one node at a time. It rescans files that have not been
+ * virus-scanned and deletes orphaned ones.
+ */
+@ApplicationScoped
+public class FileMaintenanceService {
+  private static final Logger LOG = Logger.getLogger(FileMaintenanceService.class.getName());
+  private static final String LEASE = "files";
+  private static final int BATCH_SIZE = 50;
+
+  /** An upload takes hours at most, so one older than this was abandoned. */
+  private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+
+  private final Store store;
+  private final FileStorageConfig vault;
+  private final InstantSource clock;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected FileMaintenanceService() {
+    this.store = null;
+    this.vault = null;
+    this.clock = null;
+  }
+
+  @Inject
+  public FileMaintenanceService(Store store, FileStorageConfig vault, InstantSource clock) {
+    this.store = store;
+    this.vault = vault;
+    this.clock = clock;
+  }
+
+  /** Runs once over all partnerships, unless another node holds the lease. */
+  public void run(String node, Duration lease) {
+    if (store.inTransactionWithRetry(tx -> tx.leases().tryLease(LEASE, node, lease))) {
+      store.inTransactionWithRetry(tx -> tx.partnerships().all()).stream()
+          .map(StoredPartnership::id)
+          .forEach(this::run);
+    }
+  }
+
+  private void run(PartnershipId partnership) {
+    FileRemover removal = new FileRemover(partnership, store, vault);
+    store
+        .inTransactionWithRetry(
+            tx ->
+                tx.files()
+                    .removable(partnership, Clocks.now(clock).minus(ABANDONED_AFTER), BATCH_SIZE))
+        .forEach(removal::remove);
+    if (vault.scanner().isPresent()) {
+      List<FileRow> waiting =
+          store.inTransactionWithRetry(tx -> tx.files().unscanned(partnership, BATCH_SIZE));
+      for (FileRow row : waiting) {
+        if (!scan(partnership, row, vault.scanner().get())) {
+          return; // the scanner is unreachable, so skip the rest
+        }
+      }
+    }
+  }
+
+  private boolean scan(PartnershipId partnership, FileRow row, ClamAvClient scanner) {
+    ChunkStore pieces =
+        row.outside()
+            ? vault.outside().orElseGet(() -> new DatabaseChunkStore(store))
+            : new DatabaseChunkStore(store);
+    try (ClamAvClient.Session look = scanner.begin()) {
+      FileCipher seal =
+          FileCipher.of(row.id(), row.key().orElseThrow(), vault.keys().of(partnership));
+      new EncryptedFile(partnership, row, seal, pieces)
+          .writeTo(
+              new OutputStream() {
+                @Override
+                public void write(int value) {
+                  write(new byte[] {(byte) value}, 0, 1);
+                }
+
+                @Override
+                public void write(byte[] bytes, int from, int length) {
+                  look.send(bytes, length);
+                }
+              });
+      ClamAvClient.ScanResult answer = look.end();
+      if (answer.answered()) {
+        Scan scan = answer.found().isPresent() ? Scan.HARMFUL : Scan.CLEAN;
+        store.inTransactionWithRetry(tx -> tx.files().recordScan(partnership, row.id(), scan));
+      }
+      return look.isConnected(); // a file too large for the scanner must not block the others
+    } catch (IOException | GeneralSecurityException e) {
+      LOG.log(Level.WARNING, "a file could not be read for the scanner", e);
+      return true;
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package org.candour.application.files;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.candour.application.store.Store;
+import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRow;
+import org.candour.domain.tenancy.PartnershipId;
+
+/** Deletes the stored data of files that were erased or never attached. */
+record FileRemover(PartnershipId p, Store store, FileStorageConfig vault) {
+  private static final Logger LOG = Logger.getLogger(FileRemover.class.getName());
+
+  /** Deletes a file. If the external store is unavailable, the remainder is retried later. */
+  void remove(FileRow row) {
+    remove(row.id(), row.outside(), row.pieces());
+  }
+
+  void remove(String id, boolean outside, int pieces) {
+    Optional<ChunkStore> elsewhere = outside ? vault.outside() : Optional.empty();
+    if (outside && elsewhere.isEmpty()) {
+      LOG.warning("files are left in a store that is no longer set");
+      return;
+    }
+    try {
+      for (int number = 0; elsewhere.isPresent() && number < pieces; number++) {
+        elsewhere.get().remove(p, id, number);
+      }
+      store.inTransactionWithRetry(tx -> tx.files().remove(p, id));
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "a file could not be removed; it is tried again in an hour", e);
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package org.candour.application.files;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.request.Caller;
+
+/**
+ * The files of a case or meeting that a user may see.
+ *
+ * @param inCase the case, if the files belong to one
+ * @param atMeeting the meeting, if the files belong to one
+ * @param largest the maximum file size in bytes
+ */
+public record FilesView(
+    Caller caller,
+    Optional<CaseView> inCase,
+    Optional<MeetingView> atMeeting,
+    List<FileView> files,
+    long largest) {
+
+  /** Finds a file by id, including previous versions. */
+  public Optional<FileView> find(String id) {
+    return all().filter(file -> file.id().equals(id)).findFirst();
+  }
+
+  /**
+   * Finds a file by the sequence number of the entry that attached it, including previous versions.
+   */
+  public Optional<FileView> at(long place) {
+    return all().filter(file -> file.place() == place).findFirst();
+  }
+
+  private Stream<FileView> all() {
+    return files.stream().flatMap(file -> Stream.concat(Stream.of(file), file.earlier().stream()));
+  }
+}

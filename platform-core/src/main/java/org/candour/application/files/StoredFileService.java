@@ -1,0 +1,98 @@
+package org.candour.application.files;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.application.store.Ids;
+import org.candour.application.store.Store;
+import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRow;
+import org.candour.application.store.files.FileRow.Scan;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/**
+ * Reads and stores files by id, without access checks.
+ *
+ * <p>Used to read a file whose access has already been checked, and to store files that the service
+ * generates. Those are encrypted like attachments but belong to no entry.
+ */
+public record StoredFileService(Store store, FileStorageConfig vault) {
+
+  /** Writes a file's content. */
+  @FunctionalInterface
+  public interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  /**
+   * Writes the whole file to the stream.
+   *
+   * @throws IOException if the file is missing, erased or fails its integrity check
+   */
+  public void writeTo(PartnershipId partnership, String id, OutputStream out) throws IOException {
+    FileRow row =
+        store
+            .inTransactionWithRetry(tx -> tx.files().find(partnership, id))
+            .filter(fileRow -> fileRow.key().isPresent())
+            .orElseThrow(() -> new IOException("a file is gone"));
+    try {
+      FileCipher seal = FileCipher.of(id, row.key().orElseThrow(), vault.keys().of(partnership));
+      new EncryptedFile(partnership, row, seal, chunkStore(row.outside())).writeTo(out);
+    } catch (GeneralSecurityException e) {
+      throw new IOException("a file cannot be opened with the key that candour.files.key names", e);
+    }
+  }
+
+  /** Stores a file and returns its id. Nothing is stored if writing fails. */
+  public String save(PartnershipId partnership, Instant now, Content content) throws IOException {
+    String id = Ids.next(now);
+    boolean outside = vault.outside().isPresent();
+    store.inTransactionWithRetry(
+        tx -> {
+          tx.files().begin(partnership, id, outside, now);
+          return true;
+        });
+    FileCipher seal = FileCipher.withNewKey(id);
+    EncryptingChunkStream out =
+        new EncryptingChunkStream(partnership, id, seal, chunkStore(outside));
+    boolean kept = false;
+    try {
+      content.writeTo(out);
+      out.end();
+      kept =
+          store.inTransactionWithRetry(
+              tx ->
+                  tx.files()
+                      .complete(
+                          partnership, id, wrappedKey(seal, partnership), out.put(), Scan.NONE));
+      return id;
+    } finally {
+      if (!kept) {
+        new FileRemover(partnership, store, vault).remove(id, outside, out.put());
+      }
+    }
+  }
+
+  private ByteString wrappedKey(FileCipher seal, PartnershipId partnership) {
+    try {
+      return seal.wrappedKey(vault.keys().of(partnership));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("a file could not be sealed", e);
+    }
+  }
+
+  /** Deletes a file that is no longer needed. */
+  public void remove(PartnershipId partnership, String id) {
+    store
+        .inTransactionWithRetry(tx -> tx.files().find(partnership, id))
+        .ifPresent(new FileRemover(partnership, store, vault)::remove);
+  }
+
+  private ChunkStore chunkStore(boolean outside) {
+    Optional<ChunkStore> elsewhere = outside ? vault.outside() : Optional.empty();
+    return elsewhere.orElseGet(() -> new DatabaseChunkStore(store));
+  }
+}

@@ -1,0 +1,102 @@
+package org.candour.application.journal;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.store.StoredEntry;
+import org.candour.application.store.StoredValue;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryContent;
+import org.candour.domain.journal.HashChain;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/** Deserialises stored entries and restores the personal values that have not been erased. */
+public final class JournalReader {
+  private JournalReader() {}
+
+  public static List<JournalEntry> read(
+      JournalSubject subject, List<StoredEntry> stored, List<StoredValue> values) {
+    return withPersonalValues(withCommitments(subject, stored), values);
+  }
+
+  /** Deserialises entries with only the commitments to their personal values. */
+  public static List<JournalEntry> withCommitments(
+      JournalSubject subject, List<StoredEntry> stored) {
+    return stored.stream().map(s -> withCommitments(subject, s)).toList();
+  }
+
+  private static JournalEntry withCommitments(JournalSubject subject, StoredEntry stored) {
+    EntryContent content = JournalFormat.read(stored.content().array(), stored.format());
+    return new JournalEntry(
+        subject, stored.place(), content.stamp(), content.what(), content.verdict());
+  }
+
+  /** Fills in the personal values that have not been erased. */
+  public static List<JournalEntry> withPersonalValues(
+      List<JournalEntry> sealed, List<StoredValue> values) {
+    Map<String, Value> open = new HashMap<>();
+    for (StoredValue value : values) {
+      open.put(
+          value.id(),
+          value
+              .content()
+              .map(c -> JournalFormat.readValue(c.array()))
+              .orElseGet(Value.Erased::new));
+    }
+    return sealed.stream()
+        .map(entry -> entry.withEvent(withPersonalValues(entry.what(), open)))
+        .toList();
+  }
+
+  private static JournalEvent withPersonalValues(JournalEvent event, Map<String, Value> open) {
+    if (event.answers().isEmpty()) {
+      return event;
+    }
+    Map<String, Value> answers = new HashMap<>();
+    event.answers().forEach((id, value) -> answers.put(id, withPersonalValues(value, open)));
+    return event.withAnswers(answers);
+  }
+
+  private static Value withPersonalValues(Value value, Map<String, Value> open) {
+    return value instanceof Value.Personal personal
+        ? new Value.Personal(
+            personal.id(),
+            personal.commitment(),
+            open.getOrDefault(personal.id(), new Value.Erased()))
+        : value;
+  }
+
+  /**
+   * Verifies the hash chain: each stored hash must follow from its entry's bytes and the previous
+   * hash.
+   */
+  public static boolean isIntact(PartnershipId partnership, List<StoredEntry> stored) {
+    byte[] previous = HashChain.start();
+    long place = 1;
+    for (StoredEntry entry : stored) {
+      byte[] hash = hash(partnership, entry, previous);
+      if (entry.place() != place
+          || !entry.previous().equals(ByteString.of(previous))
+          || !entry.hash().equals(ByteString.of(hash))) {
+        return false;
+      }
+      previous = hash;
+      place++;
+    }
+    return true;
+  }
+
+  private static byte[] hash(PartnershipId partnership, StoredEntry entry, byte[] previous) {
+    return HashChain.next(
+        previous,
+        partnership.value(),
+        entry.subject(),
+        entry.place(),
+        entry.format(),
+        entry.content().array());
+  }
+}

@@ -1,0 +1,92 @@
+package org.candour.application.journal;
+
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.store.Ids;
+import org.candour.application.store.StoredValue;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.HashChain;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.proof.ByteString;
+
+/**
+ * Splits personal values from an entry. The entry keeps a salted hash (a commitment), and the value
+ * goes to a separate table from which it can be erased.
+ */
+final class PersonalDataSplitter {
+  private static final SecureRandom RANDOM = new SecureRandom();
+  private static final int SALT = 16;
+
+  private final Set<String> personal;
+  private final List<StoredValue> values = new ArrayList<>();
+
+  PersonalDataSplitter(Framework framework) {
+    this.personal = personal(framework);
+  }
+
+  /**
+   * Returns the fields declared personal anywhere in the framework, plus the dates of a person's
+   * absence.
+   */
+  private static Set<String> personal(Framework framework) {
+    return Stream.concat(
+            Stream.of(HowToReach.COVERED_FROM, HowToReach.COVERED_UNTIL),
+            Stream.of(
+                    framework.facts().values(),
+                    framework.appointmentAsks().values(),
+                    framework.questions())
+                .flatMap(Collection::stream)
+                .filter(Field::personal)
+                .map(Field::id))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Returns the entry with commitments in place of its personal values. */
+  JournalEntry split(JournalEntry entry, String subject, Instant now) {
+    Map<String, Value> sealed = new HashMap<>();
+    entry
+        .what()
+        .answers()
+        .forEach((id, value) -> sealed.put(id, splitValue(id, value, entry, subject, now)));
+    return new JournalEntry(
+        entry.subject(),
+        entry.place(),
+        entry.stamp(),
+        entry.what().withAnswers(sealed),
+        entry.verdict());
+  }
+
+  private Value splitValue(
+      String field, Value value, JournalEntry entry, String subject, Instant now) {
+    boolean hasPlainContent =
+        !(value instanceof Value.NotKnown) && !(value instanceof Value.Personal);
+    if (!hasPlainContent || !(value instanceof Value.Text || personal.contains(field))) {
+      return value;
+    }
+    byte[] salt = new byte[SALT];
+    RANDOM.nextBytes(salt);
+    byte[] content = JournalFormat.writeValue(value);
+    String id = Ids.next(now);
+    values.add(
+        StoredValue.of(id, subject, entry.place(), ByteString.of(salt), ByteString.of(content)));
+    return new Value.Personal(
+        id, HexFormat.of().formatHex(HashChain.commitment(salt, content)), value);
+  }
+
+  /** Returns the extracted values, in entry order. */
+  List<StoredValue> values() {
+    return List.copyOf(values);
+  }
+}

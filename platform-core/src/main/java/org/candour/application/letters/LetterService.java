@@ -1,0 +1,68 @@
+package org.candour.application.letters;
+
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.store.ReadKind;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Letters from a case, for the full readers of a review. What is written is kept nowhere here: it
+ * is a file to be finished. That it was taken is recorded as a reading.
+ */
+public record LetterService(QueryRunner queries) {
+
+  /** Returns the possible recipients. */
+  public Optional<LettersView> of(TenantUser who, String reference) {
+    return queries.ofCase(
+        who,
+        ReadKind.CASE,
+        reference,
+        (request, opened) ->
+            ifDeclared(new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+                .map(view -> new LettersView(view, Addressee.all(view))));
+  }
+
+  /**
+   * Generates a letter.
+   *
+   * @param agency the receiving agency; ignored if the kind determines the recipient
+   */
+  public Optional<GeneratedPaper> write(
+      TenantUser who, String reference, String review, LetterKind kind, String agency) {
+    Function<CaseView, Optional<Addressee>> to =
+        view ->
+            Addressee.all(view).stream()
+                .filter(
+                    addressee ->
+                        addressee.kind() == kind && addressee.review().review().equals(review))
+                .filter(addressee -> kind != LetterKind.AGENCY || addressee.agency().equals(agency))
+                .findFirst();
+    return queries.ofCase(
+        who,
+        ReadKind.PAPER,
+        reference,
+        (request, opened) ->
+            ifDeclared(new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+                .flatMap(
+                    view ->
+                        to.apply(view)
+                            .map(
+                                addressee ->
+                                    new LetterBuilder(
+                                            view, addressee, LondonTime.dayOf(request.now()))
+                                        .paper())),
+        (request, row, shown) ->
+            request.accessLog().logPaper(request.caller(), kind.title(), false, row.id()));
+  }
+
+  /** Returns empty while the user still has to make a required declaration. */
+  private static Optional<CaseView> ifDeclared(CaseView view) {
+    return Optional.of(view)
+        .filter(caseView -> caseView.toDeclare().isEmpty() && !caseView.isLimited());
+  }
+}

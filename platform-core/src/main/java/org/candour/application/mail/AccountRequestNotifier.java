@@ -1,0 +1,89 @@
+package org.candour.application.mail;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.mail.RenderedMail.Line;
+import org.candour.application.store.Ids;
+import org.candour.application.store.mail.OutboxRow;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.people.AccountRequest;
+import org.candour.engine.people.Roster;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Emails about accounts that need confirmation: to the business unit while one is waiting, and to
+ * the invited address once it is confirmed. They contain no name and no address.
+ */
+public record AccountRequestNotifier(MailEnqueuer telling) {
+  private static final String WAITING = "account/waiting";
+  private static final String CONFIRMED = "account/confirmed";
+
+  /** Notifies the business unit. Requests that arrive together share one line in one email. */
+  public void requested(AccountRequest request) {
+    telling.enqueue(
+        authority().businessUnitMembers(),
+        MailKind.YOURS,
+        journalId(),
+        WAITING,
+        Long.toString(request.place()));
+  }
+
+  /**
+   * Notifies the invited address. {@link MailEnqueuer#enqueue} would skip the account, which had no
+   * address here when the transaction began.
+   */
+  public void confirmed(AccountRequest request) {
+    OutboxRow row =
+        OutboxRow.of(
+            Ids.next(telling.now()),
+            request.account(),
+            MailKind.YOURS.code(),
+            journalId(),
+            CONFIRMED,
+            Long.toString(request.place()),
+            telling.now());
+    telling.tx().outbox().put(telling.p(), List.of(row));
+  }
+
+  static boolean handles(String about) {
+    return about.equals(WAITING) || about.equals(CONFIRMED);
+  }
+
+  /** The text at the time of sending; empty if there is no longer anything to decide. */
+  Optional<Line> line(OutboxRow row) {
+    if (row.about().equals(CONFIRMED)) {
+      return Optional.of(
+          new Line(
+              "Access to the partnership",
+              "The business unit has confirmed the account that used your invitation link. If that"
+                  + " was not you, tell the business unit at once.",
+              List.of("work")));
+    }
+    return hasAccountToDecide(row.person())
+        ? Optional.of(
+            new Line(
+                "Confirm or decline an account",
+                "An invitation link was used by an account that is not verified for the invited"
+                    + " email address. The account has no access unless you confirm it.",
+                List.of("people")))
+        : Optional.empty();
+  }
+
+  private boolean hasAccountToDecide(PersonId recipient) {
+    JournalSubject partnership = JournalSubject.ofPartnership(telling.p().value());
+    Roster roster =
+        Engine.roster(telling.data().journal(partnership, journalId()).entries(), Instant.MAX);
+    return authority().isBusinessUnit(recipient) && !roster.pendingAccounts().isEmpty();
+  }
+
+  private Authority authority() {
+    return Authority.at(telling.now(), telling.data().history(), telling.data().appointments());
+  }
+
+  private String journalId() {
+    return Ids.ofPartnership(telling.p());
+  }
+}

@@ -1,0 +1,155 @@
+package org.candour.application.mail;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.request.CommandContext;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.AgenciesAsked;
+import org.candour.domain.journal.JournalEvent.NoticeSent;
+import org.candour.domain.journal.JournalEvent.SittingPlanned;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.participants.PendingTask;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Notifies the users to whom new entries assign a task in a case. The author of the entries and
+ * users without access to the case are skipped.
+ *
+ * @param all the case journal, including the new entries
+ */
+public record AssignmentNotifier(
+    CommandContext change, String caseId, List<JournalEntry> all, Assessment after) {
+
+  /**
+   * Enqueues the notifications.
+   *
+   * @param entries the entries just appended
+   * @param known the assessment before those entries, if already calculated
+   */
+  public void enqueue(List<JournalEntry> entries, Optional<Assessment> known) {
+    if (mailEnqueuer().reachablePeople().isEmpty() || entries.isEmpty()) {
+      return;
+    }
+    Set<String> before =
+        known.or(() -> before(all.subList(0, all.size() - entries.size()))).stream()
+            .flatMap(then -> PendingTask.in(then).stream())
+            .map(PendingTask::code)
+            .collect(Collectors.toSet());
+    String place = Long.toString(entries.get(entries.size() - 1).place());
+    PendingTask.in(after).stream()
+        .filter(asked -> !before.contains(asked.code()) && !asked.atMeeting(after))
+        .forEach(
+            asked ->
+                mailEnqueuer()
+                    .enqueue(recipients(asked), MailKind.YOURS, caseId, asked.code(), place));
+    new ActionNotifier(change, caseId, caseFile(all), after).enqueue(entries);
+    entries.stream()
+        .map(JournalEntry::what)
+        .filter(SittingPlanned.class::isInstance)
+        .map(SittingPlanned.class::cast)
+        .forEach(this::listed);
+    entries.stream()
+        .filter(entry -> entry.what() instanceof NoticeSent)
+        .forEach(entry -> notice((NoticeSent) entry.what(), entry.place()));
+    entries.stream()
+        .filter(
+            entry -> entry.what() instanceof AgenciesAsked agenciesAsked && agenciesAsked.again())
+        .forEach(entry -> reminded((AgenciesAsked) entry.what(), entry.place()));
+  }
+
+  /** Notifies every recipient of a notice, whether or not they have access to the case. */
+  private void notice(NoticeSent noticeSent, long place) {
+    mailEnqueuer()
+        .enqueue(
+            noticeSent.to().stream().sorted(Comparator.comparing(PersonId::value)).toList(),
+            MailKind.NOTICE,
+            caseId,
+            NoticeQueries.outboxKey(noticeSent.review(), noticeSent.step()),
+            Long.toString(place));
+  }
+
+  private void reminded(AgenciesAsked agenciesAsked, long place) {
+    PendingTask.in(after).stream()
+        .filter(
+            asked ->
+                asked.review().equals(agenciesAsked.review())
+                    && asked.step().equals(agenciesAsked.step()))
+        .filter(
+            asked ->
+                asked.owner() instanceof Owner.OfAgency ofAgency
+                    && agenciesAsked.agencies().contains(ofAgency.agency()))
+        .forEach(
+            asked ->
+                mailEnqueuer()
+                    .enqueue(
+                        recipients(asked),
+                        MailKind.REMINDED,
+                        caseId,
+                        asked.code(),
+                        Long.toString(place)));
+  }
+
+  private MailEnqueuer mailEnqueuer() {
+    return MailEnqueuer.of(change.request());
+  }
+
+  private CaseFile caseFile(List<JournalEntry> entries) {
+    return change.data().asCaseFile(caseId, entries);
+  }
+
+  private Optional<Assessment> before(List<JournalEntry> entries) {
+    return entries.stream()
+        .reduce((first, second) -> second)
+        .map(last -> last.stamp().recorded())
+        .map(last -> last.isAfter(change.now()) ? last : change.now())
+        .map((Instant latest) -> Engine.assess(caseFile(entries), latest, change.now()));
+  }
+
+  /**
+   * Notifies a body's members of an agenda item. Rescheduling the meeting keeps its items and does
+   * not notify them again.
+   */
+  private void listed(SittingPlanned sittingPlanned) {
+    PendingTask.in(after).stream()
+        .filter(
+            asked ->
+                asked.review().equals(sittingPlanned.review())
+                    && asked.step().equals(sittingPlanned.step()))
+        .filter(
+            asked ->
+                asked.owner() instanceof Owner.OfBody ofBody
+                    && ofBody.body().equals(sittingPlanned.body()))
+        .forEach(
+            asked ->
+                mailEnqueuer()
+                    .enqueue(
+                        recipients(asked),
+                        MailKind.AGENDA,
+                        caseId,
+                        asked.code(),
+                        sittingPlanned.item()));
+  }
+
+  private List<PersonId> recipients(PendingTask asked) {
+    CaseFile caseFile = caseFile(all);
+    Authority authority =
+        Authority.at(after.about(), caseFile.frameworks(), caseFile.appointments());
+    return mailEnqueuer().reachablePeople().stream()
+        .filter(person -> !person.equals(change.person()))
+        .filter(
+            person ->
+                mailEnqueuer()
+                    .isFor(person, personId -> asked.isFor(personId, caseFile, authority, after)))
+        .filter(person -> Engine.checkAccess(caseFile, after, person).open())
+        .sorted(Comparator.comparing(PersonId::value))
+        .toList();
+  }
+}

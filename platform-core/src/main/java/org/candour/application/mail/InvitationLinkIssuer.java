@@ -1,0 +1,78 @@
+package org.candour.application.mail;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.crypto.IssuedInvitationLink;
+import org.candour.application.crypto.Secret;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.store.Ids;
+import org.candour.application.store.mail.OutboxRow;
+import org.candour.application.store.opening.PersonLinkRow;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.people.InvitedPerson;
+
+/**
+ * Issues the links with which invited people accept their invitations.
+ *
+ * <p>A link is generated when its email is rendered, so its secret is never stored. A retried email
+ * gets a new link.
+ */
+public record InvitationLinkIssuer(MailEnqueuer telling) {
+  private static final String ABOUT = "invitation";
+
+  /** Enqueues the invitation as a separate, immediate email. */
+  public void send(InvitedPerson invitedPerson) {
+    OutboxRow row =
+        OutboxRow.of(
+            Ids.next(telling.now()),
+            invitedPerson.person(),
+            MailKind.INVITED.code(),
+            Ids.ofPartnership(telling.p()),
+            ABOUT,
+            Long.toString(invitedPerson.place()),
+            telling.now());
+    telling.tx().outbox().put(telling.p(), List.of(row.unbatched(telling.now())));
+  }
+
+  /** Generates a link to be passed on manually. */
+  public IssuedInvitationLink issue(InvitedPerson invitedPerson, String name) {
+    Secret secret = Secret.generate();
+    telling
+        .tx()
+        .provisioning()
+        .invite(
+            telling.p(),
+            new PersonLinkRow(
+                secret.hash(),
+                invitedPerson.person(),
+                invitedPerson.place(),
+                telling.now(),
+                invitedPerson.until()));
+    return new IssuedInvitationLink(telling.p(), name, secret, invitedPerson.until());
+  }
+
+  /**
+   * Generates the link for an outbox row. Empty if the invitation was accepted, withdrawn,
+   * superseded or has expired.
+   */
+  Optional<IssuedInvitationLink> issueFor(OutboxRow row) {
+    return invited(row.person())
+        .filter(
+            invitedPerson ->
+                invitedPerson.isPending() && telling.now().isBefore(invitedPerson.until()))
+        .filter(invitedPerson -> Long.toString(invitedPerson.place()).equals(row.occurrence()))
+        .map(invitedPerson -> issue(invitedPerson, ""));
+  }
+
+  private Optional<InvitedPerson> invited(PersonId person) {
+    PartnershipData.Journal journal =
+        telling
+            .data()
+            .journal(
+                JournalSubject.ofPartnership(telling.p().value()), Ids.ofPartnership(telling.p()));
+    return Engine.roster(journal.entries(), Instant.MAX).invitation(person);
+  }
+}

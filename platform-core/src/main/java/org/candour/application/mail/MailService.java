@@ -1,0 +1,92 @@
+package org.candour.application.mail;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RollbackException;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+
+/** Email preferences and failed deliveries. */
+public record MailService(CommandRunner runner, QueryRunner queries) {
+  /** The number of rows deleted per transaction. */
+  private static final int BATCH_SIZE = 1_000;
+
+  /** Returns the email settings, or empty if the user has no role in the partnership. */
+  public Optional<MailView> view(TenantUser who) {
+    return queries.read(who, request -> new MailViewBuilder(request).view());
+  }
+
+  /**
+   * Returns the number of failed emails that need the business unit's attention. Zero for other
+   * users.
+   */
+  public int failed(TenantUser who) {
+    return queries.read(who, request -> new MailViewBuilder(request).failed()).orElse(0);
+  }
+
+  /** Changes the caller's email preference or retries a failed email. */
+  public Outcome<MailView> execute(TenantUser who, Command.OnMail command, CommandOptions terms) {
+    return runner.write(
+        who,
+        command,
+        terms,
+        Optional.empty(),
+        change -> {
+          if (command instanceof Command.ChooseMail chooseMail) {
+            change
+                .tx()
+                .outbox()
+                .setDailyDigest(who.partnership(), who.person(), chooseMail.daily());
+          } else {
+            retry(change, (Command.SendAgain) command);
+          }
+          return new CommandRunner.Written<>(new MailViewBuilder(change.request()).view(), "mail");
+        },
+        where ->
+            view(who)
+                .<Outcome<MailView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("partnership")));
+  }
+
+  /**
+   * Purges sent emails and webhook messages older than the retention period. Sent notices are kept,
+   * because their recipients and times are the evidence that notice was given.
+   */
+  public void purge(PartnershipId partnership, Duration retention) {
+    Instant before = queries.now().minus(retention);
+    int deleted = BATCH_SIZE;
+    while (deleted == BATCH_SIZE) {
+      deleted =
+          queries
+              .store()
+              .inTransactionWithRetry(
+                  tx -> tx.outbox().purge(partnership, before, MailKind.NOTICE.code(), BATCH_SIZE));
+    }
+  }
+
+  private static void retry(CommandContext change, Command.SendAgain sendAgain) {
+    if (!change.caller().runs()) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.authority("Only the business unit sends a mail again.")
+                      .withRemedy("Ask somebody of the business unit."))));
+    }
+    if (!change.tx().outbox().requeue(change.partnership(), sendAgain.mail(), change.now())) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.integrity("mail", "This mail does not wait to be sent again.")
+                      .withRemedy("Look at the list: it may be on its way already."))));
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package org.candour.application.mail;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.application.mail.NoticeView.Person;
+import org.candour.application.mail.NoticeView.Sending;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.mail.OutboxRow;
+import org.candour.application.store.mail.OutboxRow.State;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Offer.Act;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.AssignedTask;
+
+/**
+ * Finds the notices that a case currently requires, with their email recipients and delivery
+ * progress.
+ */
+public record NoticeQueries(RequestContext request, RequestContext.OpenedCase opened) {
+  /**
+   * The final reason code on the outbox rows of a notice that was given or is no longer required.
+   */
+  public static final String SETTLED = "settled";
+
+  /** Returns the key that identifies a notice in the outbox. */
+  static String outboxKey(String review, String step) {
+    return review + "/" + step;
+  }
+
+  /** Returns the step that a notice's outbox row refers to. */
+  public static ReviewStepKey step(OutboxRow row) {
+    int slash = row.about().indexOf('/');
+    return new ReviewStepKey(row.about().substring(0, slash), row.about().substring(slash + 1));
+  }
+
+  /**
+   * Returns the topic of the email: the policy's wording if it has one, otherwise the step name.
+   */
+  static String topic(ReviewStatus review, Step step) {
+    return review.type().mails(step.id()).notice().orElse(step.name());
+  }
+
+  /** Returns a partnership's notice rows that have not yet been settled. */
+  public static List<OutboxRow> unsettled(MailEnqueuer telling) {
+    return telling.tx().outbox().ofKind(telling.p(), MailKind.NOTICE.code(), SETTLED);
+  }
+
+  /** Returns the notices that the caller is responsible for sending, in policy order. */
+  public List<NoticeView> all() {
+    Set<AssignedTask> assigned =
+        Engine.assignedTasks(opened.caseFile(), opened.assessment(), request.person());
+    return opened.undeclared().isEmpty()
+        ? opened.assessment().all().stream()
+            .flatMap(review -> review.steps().stream().flatMap(step -> of(review, step).stream()))
+            .filter(
+                noticeView ->
+                    assigned.contains(
+                        new AssignedTask(noticeView.review(), noticeView.step(), Act.DO)))
+            .toList()
+        : List.of();
+  }
+
+  /** Returns the notice for a step, or empty if the step is not a currently required notice. */
+  public Optional<NoticeView> of(String review, String step) {
+    return opened
+        .assessment()
+        .review(review)
+        .flatMap(
+            reviewStatus ->
+                reviewStatus.step(step).flatMap(standing -> of(reviewStatus, standing)));
+  }
+
+  private Optional<NoticeView> of(ReviewStatus review, StepStatus standing) {
+    return standing.state() == StepStatus.State.OPEN
+            && standing.step() instanceof Step.Obligation duty
+            && !duty.tells().isEmpty()
+            && !(duty.owner() instanceof Owner.ByAgency)
+        ? Optional.of(of(review, duty))
+        : Optional.empty();
+  }
+
+  private NoticeView of(ReviewStatus review, Step.Obligation duty) {
+    NoticeRecipients whom =
+        NoticeRecipients.of(
+            MailEnqueuer.of(request),
+            opened.row().id(),
+            opened.caseFile(),
+            opened.assessment(),
+            review,
+            duty);
+    Optional<Sending> sending = sending(outboxKey(review.review(), duty.id()));
+    return new NoticeView(
+        review.review(),
+        duty.id(),
+        duty.name(),
+        topic(review, duty),
+        named(sending.isPresent() ? whom.byMail() : whom.to()),
+        named(whom.without()),
+        whom.others(),
+        !duty.answers().isEmpty() || duty.asks().stream().anyMatch(ask -> ask.rule().isPresent()),
+        sending,
+        sending.isPresent() ? Optional.empty() : alreadyNotified(review, duty, whom));
+  }
+
+  private Optional<NoticeView.Notified> alreadyNotified(
+      ReviewStatus review, Step.Obligation duty, NoticeRecipients whom) {
+    return NoticeRecipients.sent(opened.caseFile(), opened.assessment(), review, duty).stream()
+        .reduce((first, last) -> last)
+        .filter(last -> !whom.told().isEmpty())
+        .map(last -> new NoticeView.Notified(last.happened(), named(whom.told())));
+  }
+
+  private Optional<Sending> sending(String about) {
+    List<OutboxRow> rows =
+        unsettled(MailEnqueuer.of(request)).stream()
+            .filter(row -> row.subject().equals(opened.row().id()) && row.about().equals(about))
+            .toList();
+    return rows.stream()
+        .map(OutboxRow::putAt)
+        .min(Comparator.naturalOrder())
+        .map(
+            since ->
+                new Sending(
+                    since,
+                    who(rows, row -> row.state() == State.WAITING),
+                    who(rows, row -> row.state() == State.FAILED)));
+  }
+
+  private List<Person> who(List<OutboxRow> rows, Predicate<OutboxRow> which) {
+    return named(rows.stream().filter(which).map(OutboxRow::person).toList());
+  }
+
+  private List<Person> named(Collection<PersonId> people) {
+    return people.stream()
+        .map(
+            person ->
+                new Person(
+                    person, request.data().names().getOrDefault(person.value(), person.value())))
+        .sorted(Comparator.comparing(Person::name))
+        .toList();
+  }
+}

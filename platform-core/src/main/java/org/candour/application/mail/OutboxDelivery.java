@@ -1,0 +1,89 @@
+package org.candour.application.mail;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.request.Clocks;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredPartnership;
+import org.candour.application.store.mail.OutboxRow;
+import org.candour.application.store.opening.SandboxId;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Outbox delivery logic shared by emails and webhooks: leasing, and recording success or failure.
+ */
+public record OutboxDelivery(Store store, InstantSource clock) {
+  /**
+   * How long a claimed message stays reserved. Longer than one delivery can take with all its
+   * timeouts.
+   */
+  public static final Duration CLAIM = Duration.ofMinutes(15);
+
+  /**
+   * Acquires the lease and returns the partnerships to process, or none if another node holds it.
+   * Sandboxes are excluded.
+   *
+   * @param holder the name of this node
+   * @param length the duration of the lease
+   */
+  public List<PartnershipId> acquirePartnerships(String lease, String holder, Duration length) {
+    return store.inTransactionWithRetry(
+        tx ->
+            tx.leases().tryLease(lease, holder, length)
+                ? tx.partnerships().all().stream()
+                    .map(StoredPartnership::id)
+                    .filter(partnership -> !SandboxId.isSandbox(partnership))
+                    .toList()
+                : List.of());
+  }
+
+  /**
+   * Marks a message as delivered. Retries until the commit is certain, because otherwise the
+   * message would be sent again.
+   */
+  public void markSent(PartnershipId partnership, String id) {
+    store.inIdempotentTransaction(
+        tx -> {
+          end(tx, partnership, id, OutboxRow.State.SENT, "", Clocks.now(clock, partnership, tx));
+          return id;
+        });
+  }
+
+  /**
+   * Records a failed delivery. A transient failure is retried for up to three days.
+   *
+   * @param permanent whether the failure is permanent
+   * @return the time of the next retry; empty if manual action is needed
+   */
+  public Optional<Instant> markFailed(
+      PartnershipId partnership, String id, String why, boolean permanent) {
+    return store.inIdempotentTransaction(
+        tx -> {
+          Instant now = Clocks.now(clock, partnership, tx);
+          Optional<Instant> next =
+              permanent
+                  ? Optional.empty()
+                  : tx.outbox().of(partnership, id).stream()
+                      .findFirst()
+                      .flatMap(row -> RetrySchedule.next(row, now));
+          next.ifPresentOrElse(
+              then -> tx.outbox().retryLater(partnership, id, why, then),
+              () -> end(tx, partnership, id, OutboxRow.State.FAILED, why, now));
+          return next;
+        });
+  }
+
+  private static void end(
+      Store.Tx tx,
+      PartnershipId partnership,
+      String id,
+      OutboxRow.State how,
+      String why,
+      Instant now) {
+    List<String> ids = tx.outbox().of(partnership, id).stream().map(OutboxRow::id).toList();
+    tx.outbox().end(partnership, ids, how, why, now);
+  }
+}

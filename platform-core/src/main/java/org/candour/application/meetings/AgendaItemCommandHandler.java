@@ -1,0 +1,285 @@
+package org.candour.application.meetings;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Ids;
+import org.candour.application.store.MeetingItemRow;
+import org.candour.application.store.MeetingRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+
+/**
+ * Handles commands on the agenda items of one meeting.
+ *
+ * <p>A command may append to both the body's journal and the case's. The appends are made in
+ * subject id order, which keeps the lock order consistent.
+ */
+record AgendaItemCommandHandler(
+    MeetingCommandHandler work,
+    MeetingStatus standing,
+    BodyFile bodyFile,
+    PartnershipData.Journal journal) {
+
+  PartnershipData.Journal list(Command.ListItem listItem) {
+    RequestContext.OpenedCase opened = work.cases().find(listItem.reference());
+    CaseRow row = opened.row();
+    // Listing a review makes the body's members its readers, so only a reader may list it.
+    if (opened.assessment().review(listItem.review()).isPresent()
+        && !work.change().request().reads(row.id(), listItem.review())) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.authority("This review has not been passed to you yet.")
+                      .withRemedy("Ask the business unit to put it on the agenda."))));
+    }
+    String item = Ids.next(work.now());
+    JournalEvent listed =
+        new JournalEvent.ItemListed(
+            standing.meeting(), item, row.id(), listItem.review(), listItem.step());
+    JournalEvent planned =
+        new JournalEvent.SittingPlanned(
+            listItem.review(),
+            listItem.step(),
+            work.body(),
+            standing.meeting(),
+            item,
+            standing.startsAt(),
+            Map.of());
+    List<JournalEntry> inBody = work.accept(bodyFile, journal, listed);
+    PartnershipData.Journal after = appendToBoth(row, planned, journal, inBody);
+    work.tx()
+        .meetings()
+        .upsert(
+            work.partnership(),
+            new MeetingRow(
+                work.body(),
+                standing.meeting(),
+                standing.startsAt().start(),
+                "called",
+                standing.items().size() + 1));
+    work.tx()
+        .meetings()
+        .upsertItem(
+            work.partnership(),
+            itemRow(
+                standing.meeting(), item, row.id(), listItem.review(), listItem.step(), "listed"));
+    return after;
+  }
+
+  private MeetingItemRow itemRow(
+      String meeting, String item, String caseId, String review, String step, String state) {
+    return new MeetingItemRow(
+        work.body(), meeting, item, caseId, Optional.of(review), Optional.of(step), state);
+  }
+
+  /** Appends to the case and to the body, in subject id order. */
+  private PartnershipData.Journal appendToBoth(
+      CaseRow row,
+      JournalEvent inCase,
+      PartnershipData.Journal journal,
+      List<JournalEntry> inBody) {
+    return appendToBoth(row, caseJournal(row), inCase, journal, inBody);
+  }
+
+  private PartnershipData.Journal appendToBoth(
+      CaseRow row,
+      PartnershipData.Journal ofCase,
+      JournalEvent inCase,
+      PartnershipData.Journal journal,
+      List<JournalEntry> inBody) {
+    if (row.id().compareTo(work.subject()) < 0) {
+      work.cases().append(row, ofCase, List.of(inCase));
+      return work.append(journal, inBody);
+    }
+    PartnershipData.Journal after = work.append(journal, inBody);
+    work.cases().append(row, ofCase, List.of(inCase));
+    return after;
+  }
+
+  private PartnershipData.Journal caseJournal(CaseRow row) {
+    return work.change().data().journal(JournalSubject.ofCase(row.id()), row.id());
+  }
+
+  private ItemStanding item(String item) {
+    return standing.item(item).orElseThrow(MeetingCommandHandler::noSuchItem);
+  }
+
+  PartnershipData.Journal invite(Command.Invite invite) {
+    ItemStanding item = item(invite.item());
+    work.change().requireKnownPerson(invite.person());
+    JournalEvent invited =
+        new JournalEvent.Invited(standing.meeting(), item.item(), invite.person());
+    PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, invited));
+    work.tx()
+        .meetings()
+        .invite(work.partnership(), work.body(), standing.meeting(), item.item(), invite.person());
+    work.invitations()
+        .invite(List.of(invite.person()), work.body(), standing.meeting(), after.entries());
+    return after;
+  }
+
+  PartnershipData.Journal endInvitation(Command.EndInvitation endInvitation) {
+    ItemStanding item = item(endInvitation.item());
+    JournalEvent ended =
+        new JournalEvent.InvitationEnded(standing.meeting(), item.item(), endInvitation.person());
+    PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, ended));
+    work.tx()
+        .meetings()
+        .uninvite(
+            work.partnership(),
+            work.body(),
+            standing.meeting(),
+            item.item(),
+            endInvitation.person());
+    return after;
+  }
+
+  /** Returns the snapshot of the sitting that is stored with a decision. */
+  static Sitting sitting(ItemStanding item, PartnershipData.Journal journal) {
+    Sitting s = item.sitting();
+    return new Sitting(
+        s.body(),
+        s.meeting(),
+        s.item(),
+        journal.entries().size(),
+        journal.head().hex(),
+        s.chair(),
+        s.present(),
+        s.votes(),
+        s.withdrawn(),
+        s.filled(),
+        s.aside());
+  }
+
+  /** Records the body's decision, or its settlement of a disagreement escalated to it. */
+  PartnershipData.Journal decide(Command.DecideItem decideItem) {
+    ItemStanding item = item(decideItem.item());
+    CaseRow row = work.caseOf(item);
+    PartnershipData.Journal ofCase = caseJournal(row);
+    Optional<Sitting> sitting = Optional.of(sitting(item, journal).voting(decideItem.votes()));
+    JournalEvent event =
+        isEndorsement(item, row, ofCase)
+            ? new JournalEvent.EndorsementGiven(
+                item.review(), item.step(), decideItem.option(), decideItem.answers(), sitting)
+            : nextEscalationLevel(item, row, ofCase).isPresent()
+                ? new JournalEvent.DisagreementSettled(
+                    item.review(),
+                    item.step(),
+                    decideItem.option(),
+                    decideItem.answers(),
+                    sitting,
+                    decideItem.adopts())
+                : new JournalEvent.DecisionMade(
+                    item.review(),
+                    item.step(),
+                    decideItem.option(),
+                    decideItem.answers(),
+                    sitting,
+                    decideItem.adopts());
+    return conclude(row, ofCase, event, decideItem.option(), item);
+  }
+
+  /** Returns whether the body endorses another party's decision rather than making its own. */
+  private boolean isEndorsement(ItemStanding item, CaseRow row, PartnershipData.Journal ofCase) {
+    return currentAssessment(row, ofCase)
+        .review(item.review())
+        .flatMap(review -> review.type().step(item.step()))
+        .filter(Step.Endorsement.class::isInstance)
+        .isPresent();
+  }
+
+  private Assessment currentAssessment(CaseRow row, PartnershipData.Journal ofCase) {
+    Instant known = work.cases().latest(ofCase.entries());
+    return Engine.assess(work.change().data().asCaseFile(row.id(), ofCase), known, known);
+  }
+
+  /**
+   * Records that the body cannot agree. This raises a disagreement, or escalates the one that it
+   * was considering.
+   */
+  PartnershipData.Journal disagree(Command.DisagreeOnItem disagreeOnItem) {
+    ItemStanding item = item(disagreeOnItem.item());
+    CaseRow row = work.caseOf(item);
+    PartnershipData.Journal ofCase = caseJournal(row);
+    Optional<Sitting> sitting = Optional.of(sitting(item, journal).voting(disagreeOnItem.votes()));
+    Map<String, Value> reason = Map.of("reason", new Value.Text(disagreeOnItem.reason()));
+    JournalEvent goesUp =
+        nextEscalationLevel(item, row, ofCase)
+            .<JournalEvent>map(
+                rung ->
+                    new JournalEvent.DisagreementEscalated(
+                        item.review(), item.step(), rung, reason, sitting))
+            .orElseGet(
+                () ->
+                    new JournalEvent.DisagreementRaised(
+                        item.review(), item.step(), reason, sitting));
+    return conclude(row, ofCase, goesUp, "disagreement", item);
+  }
+
+  /**
+   * Returns the next escalation level, if this body is considering a disagreement or has settled
+   * one.
+   */
+  private Optional<Integer> nextEscalationLevel(
+      ItemStanding item, CaseRow row, PartnershipData.Journal ofCase) {
+    Assessment now = currentAssessment(row, ofCase);
+    return now.review(item.review())
+        .flatMap(review -> review.step(item.step()))
+        .filter(step -> isThisBody(step.takenBy(now.facts())))
+        .flatMap(StepStatus::escalationPosition)
+        .map(
+            at ->
+                at.next(now.facts())
+                    .map(EscalationPath.ReachedLevel::number)
+                    .orElse(at.from() + 1));
+  }
+
+  private boolean isThisBody(Optional<Owner> owner) {
+    return owner.orElse(null) instanceof Owner.OfBody ofBody && ofBody.body().equals(work.body());
+  }
+
+  private PartnershipData.Journal conclude(
+      CaseRow row,
+      PartnershipData.Journal ofCase,
+      JournalEvent inCase,
+      String option,
+      ItemStanding item) {
+    JournalEvent concluded =
+        new JournalEvent.ItemConcluded(standing.meeting(), item.item(), option);
+    List<JournalEntry> inBody = work.accept(bodyFile, journal, concluded);
+    PartnershipData.Journal after = appendToBoth(row, ofCase, inCase, journal, inBody);
+    work.tx()
+        .meetings()
+        .upsertItem(
+            work.partnership(),
+            itemRow(
+                standing.meeting(),
+                item.item(),
+                item.caseId(),
+                item.review(),
+                item.step(),
+                "concluded"));
+    return after;
+  }
+}

@@ -1,0 +1,87 @@
+package org.candour.application.meetings;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.request.RequestContext;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+
+/**
+ * Which items of a meeting somebody is told of: those of reviews that they read in full, and those
+ * they are invited to, while the item stands open and the meeting's day is not over. A conflict of
+ * interest beats an invitation too.
+ */
+record AgendaItemVisibility(RequestContext request) {
+
+  Set<String> items(MeetingStatus standing) {
+    return standing.items().stream()
+        .filter(item -> isVisible(item, standing))
+        .map(ItemStanding::item)
+        .collect(Collectors.toSet());
+  }
+
+  boolean isVisible(ItemStanding item, MeetingStatus standing) {
+    return request.reads(item.caseId(), item.review())
+        || (invited(item, standing) && !request.isExcluded(item.caseId()));
+  }
+
+  private boolean invited(ItemStanding item, MeetingStatus standing) {
+    return item.concluded().isEmpty()
+        && !standing.calledOff()
+        && item.invited().contains(request.person())
+        && request.now().isBefore(LondonTime.endOf(standing.startsAt().day()));
+  }
+
+  /** Returns the meeting that an event in a body's journal refers to. */
+  static Optional<String> meeting(JournalEvent event) {
+    if (event instanceof JournalEvent.MeetingCalled meetingCalled) {
+      return Optional.of(meetingCalled.meeting());
+    }
+    if (event instanceof JournalEvent.MeetingMoved meetingMoved) {
+      return Optional.of(meetingMoved.meeting());
+    }
+    if (event instanceof JournalEvent.MeetingCalledOff meetingCalledOff) {
+      return Optional.of(meetingCalledOff.meeting());
+    }
+    if (event instanceof JournalEvent.MeetingFileAttached meetingFileAttached) {
+      return Optional.of(meetingFileAttached.meeting());
+    }
+    if (event instanceof JournalEvent.Arrived arrived) {
+      return Optional.of(arrived.meeting());
+    }
+    if (event instanceof JournalEvent.Departed departed) {
+      return Optional.of(departed.meeting());
+    }
+    return event instanceof JournalEvent.ChairTaken chairTaken
+        ? Optional.of(chairTaken.meeting())
+        : of(event).map(ItemRef::meeting);
+  }
+
+  /** Returns the item that an event in a body's journal refers to, if any. */
+  static Optional<String> item(JournalEvent event) {
+    return of(event).map(ItemRef::item);
+  }
+
+  private record ItemRef(String meeting, String item) {}
+
+  private static Optional<ItemRef> of(JournalEvent event) {
+    if (event instanceof JournalEvent.ItemListed itemListed) {
+      return Optional.of(new ItemRef(itemListed.meeting(), itemListed.item()));
+    }
+    if (event instanceof JournalEvent.InterestDeclared interestDeclared) {
+      return Optional.of(new ItemRef(interestDeclared.meeting(), interestDeclared.item()));
+    }
+    if (event instanceof JournalEvent.Invited invited) {
+      return Optional.of(new ItemRef(invited.meeting(), invited.item()));
+    }
+    if (event instanceof JournalEvent.InvitationEnded invitationEnded) {
+      return Optional.of(new ItemRef(invitationEnded.meeting(), invitationEnded.item()));
+    }
+    return event instanceof JournalEvent.ItemConcluded itemConcluded
+        ? Optional.of(new ItemRef(itemConcluded.meeting(), itemConcluded.item()))
+        : Optional.empty();
+  }
+}

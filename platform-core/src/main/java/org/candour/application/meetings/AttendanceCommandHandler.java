@@ -1,0 +1,216 @@
+package org.candour.application.meetings;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.CaseRow;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.JournalEvent.ItemConcluded;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+
+/**
+ * Handles attendance commands for one meeting: arrivals, departures, taking the chair, declaring an
+ * interest and corrections.
+ */
+record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
+
+  private JournalEvent toEvent(Command.OnMeeting command) {
+    if (command instanceof Command.Arrive arrive) {
+      work.change().requireKnownPerson(arrive.person());
+      return new JournalEvent.Arrived(
+          meeting,
+          arrive.person(),
+          agency(arrive.person()),
+          arrive.seat(),
+          arrive.as(),
+          arrive.mode());
+    }
+    if (command instanceof Command.Depart depart) {
+      return new JournalEvent.Departed(meeting, depart.person());
+    }
+    if (command instanceof Command.TakeChair takeChair) {
+      return new JournalEvent.ChairTaken(meeting, takeChair.person());
+    }
+    Command.DeclareInterest declareInterest = (Command.DeclareInterest) command;
+    work.change().requireKnownPerson(declareInterest.person());
+    return new JournalEvent.InterestDeclared(
+        meeting, declareInterest.item(), declareInterest.person());
+  }
+
+  /** Changes how a person attends by recording a departure and a new arrival in one transaction. */
+  PartnershipData.Journal changeAttendance(
+      Command.AttendOtherwise attendOtherwise, BodyFile bodyFile, PartnershipData.Journal journal) {
+    JournalEvent left = toEvent(new Command.Depart(attendOtherwise.as().person()));
+    PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, left));
+    BodyFile without = work.bodyFile(after, Optional.of(meeting));
+    EventTime happened = work.change().happened();
+    return updateCases(
+        work.append(after, work.accept(without, after, toEvent(attendOtherwise.as()))),
+        (item, settled) -> !settled.last().isBefore(happened.start()));
+  }
+
+  private Optional<String> agency(PersonId person) {
+    return work.change().data().appointments().heldBy(person, LondonTime.dayOf(work.now())).stream()
+        .map(Appointment::agency)
+        .findFirst();
+  }
+
+  /**
+   * Withdraws the incorrect entry, and records the corrected attendance in every case whose
+   * decision depends on it.
+   */
+  PartnershipData.Journal correct(
+      Command.CorrectAttendance correctAttendance,
+      BodyFile bodyFile,
+      PartnershipData.Journal journal) {
+    JournalEvent withdrawn =
+        new Corrected(
+            correctAttendance.place(),
+            Corrected.WITHDRAWN,
+            Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)));
+    return updateCases(
+        work.append(journal, work.accept(bodyFile, journal, withdrawn)), (item, settled) -> true);
+  }
+
+  /**
+   * Records an arrival, departure, change of chair or interest. If it affects an item that has
+   * already been concluded, that item's case is updated.
+   */
+  PartnershipData.Journal record(
+      Command.OnMeeting command, BodyFile bodyFile, PartnershipData.Journal journal) {
+    JournalEvent event = toEvent(command);
+    EventTime happened = work.change().happened();
+    List<JournalEntry> inBody = work.accept(bodyFile, journal, event);
+    if (event instanceof JournalEvent.InterestDeclared interest) {
+      declareConflict(interest, bodyFile);
+      return updateCases(
+          work.append(journal, inBody),
+          (item, settled) -> interest.item().equals(item),
+          item -> {});
+    }
+    return updateCases(
+        work.append(journal, inBody),
+        (item, settled) -> !settled.last().isBefore(happened.start()));
+  }
+
+  /**
+   * Records an interest in an item as a conflict of interest in its case, which removes the
+   * person's access.
+   *
+   * <p>If the conflict cannot be declared, the person only stands aside. That happens when a user
+   * other than a chair declares it for another person, or when it concerns the last member of the
+   * business unit with access.
+   */
+  private void declareConflict(JournalEvent.InterestDeclared interest, BodyFile bodyFile) {
+    Engine.assess(bodyFile, meeting, work.now())
+        .flatMap(standing -> standing.item(interest.item()))
+        .ifPresent(
+            item -> {
+              CaseRow row = work.caseOf(item);
+              PartnershipData.Loaded file = work.change().data().caseFile(row.id(), work.now());
+              if (!Engine.access(file.caseFile()).excluded().containsKey(interest.person())) {
+                work.cases()
+                    .appendIfAccepted(
+                        row,
+                        file.journal(),
+                        List.of(new JournalEvent.ConflictDeclared(interest.person(), Map.of())));
+              }
+            });
+  }
+
+  /**
+   * Records the attendance at decision time in the cases of the matching items. This may invalidate
+   * a decision, so it requires a member of the business unit with access to the case.
+   */
+  private PartnershipData.Journal updateCases(
+      PartnershipData.Journal after, BiPredicate<String, EventTime> which) {
+    return updateCases(after, which, this::requirePermission);
+  }
+
+  private void requirePermission(ItemStanding item) {
+    CaseCommandHandler cases = work.cases();
+    boolean may =
+        cases.change().caller().runs()
+            && work.change().request().open(work.caseOf(item)).isPresent();
+    if (!may) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.authority(
+                          "This meeting has decided something that rests on who was there. What"
+                              + " changes that afterwards is recorded by the business unit.")
+                      .withRemedy(
+                          "Ask somebody of the business unit to whom everything on the agenda is"
+                              + " open to record it."))));
+    }
+  }
+
+  private PartnershipData.Journal updateCases(
+      PartnershipData.Journal after,
+      BiPredicate<String, EventTime> which,
+      Consumer<ItemStanding> first) {
+    BodyFile corrected = work.bodyFile(after, Optional.of(meeting));
+    concluded(after)
+        .forEach(
+            (item, when) -> {
+              if (which.test(item, when)) {
+                Engine.assess(corrected, meeting, work.notAfterNow(when))
+                    .flatMap(standing -> standing.item(item))
+                    .ifPresent(
+                        standing -> {
+                          first.accept(standing);
+                          updateCase(standing, after);
+                        });
+              }
+            });
+    return after;
+  }
+
+  /** Returns when each item of the meeting was last concluded. */
+  private Map<String, EventTime> concluded(PartnershipData.Journal journal) {
+    Map<String, EventTime> concluded = new LinkedHashMap<>();
+    for (JournalEntry entry : journal.entries()) {
+      if (entry.what() instanceof ItemConcluded itemConcluded
+          && itemConcluded.meeting().equals(meeting)) {
+        concluded.put(itemConcluded.item(), entry.stamp().happened());
+      }
+    }
+    return concluded;
+  }
+
+  private void updateCase(ItemStanding item, PartnershipData.Journal after) {
+    CaseRow row = work.caseOf(item);
+    JournalEvent told =
+        new JournalEvent.AttendanceCorrected(
+            item.review(),
+            item.step(),
+            work.body(),
+            meeting,
+            item.item(),
+            AgendaItemCommandHandler.sitting(item, after));
+    CaseCommandHandler cases = work.cases();
+    cases.append(
+        row,
+        cases.change().data().journal(JournalSubject.ofCase(row.id()), row.id()),
+        List.of(told));
+  }
+}

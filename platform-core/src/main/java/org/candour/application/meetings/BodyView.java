@@ -1,0 +1,61 @@
+package org.candour.application.meetings;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.body.AgendaItem;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.engine.meetings.RecurringObligation;
+
+/**
+ * A body's recurring meetings, duties and agenda items as of a day in London time.
+ *
+ * @param body the body id; empty for duties that belong to no body
+ * @param programme the required meetings, held, scheduled or missing, with their rules
+ * @param duties the body's duties
+ * @param standing the status of the duties: done, scheduled, open, overdue or missed
+ * @param agenda the framework's agenda items for all months
+ * @param done the entries that record a duty as done and have not been withdrawn, newest first
+ * @param notCounted the entries that were withdrawn or reported without effect, newest first
+ * @param mine the duties that the viewer may record as done
+ * @param names the names of the people mentioned in the entries
+ * @param tag the version tag, which changes with every entry in the body's journal
+ */
+public record BodyView(
+    Framework framework,
+    String body,
+    LocalDate day,
+    List<RecurringObligation> programme,
+    List<RecurringDuty> duties,
+    List<RecurringObligation> standing,
+    List<AgendaItem> agenda,
+    List<JournalEntry> done,
+    List<JournalEntry> notCounted,
+    List<String> mine,
+    Map<String, String> names,
+    String tag) {
+  public BodyView {
+    programme = List.copyOf(programme);
+    duties = List.copyOf(duties);
+    standing = List.copyOf(standing);
+    agenda = List.copyOf(agenda);
+    done = List.copyOf(done);
+    notCounted = List.copyOf(notCounted);
+    mine = List.copyOf(mine);
+    names = Map.copyOf(names);
+  }
+
+  /** Returns the status of one duty. */
+  public List<RecurringObligation> standing(String duty) {
+    return standing.stream()
+        .filter(recurringObligation -> recurringObligation.id().equals(duty))
+        .toList();
+  }
+
+  public Optional<RecurringDuty> duty(String id) {
+    return duties.stream().filter(duty -> duty.id().equals(id)).findFirst();
+  }
+}

@@ -1,0 +1,41 @@
+package org.candour.application.meetings;
+
+import java.time.Instant;
+import java.util.List;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.ChallengeAnswered;
+import org.candour.domain.journal.JournalEvent.ScrutinyNoted;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * An unanswered challenge from a scrutineer, shown to the decision makers.
+ *
+ * @param text the scrutineer's text; empty if erased
+ */
+public record Challenge(long place, EventTime since, String text) {
+
+  /** Returns the unanswered challenges in a case journal. */
+  public static List<Challenge> unanswered(List<JournalEntry> journal) {
+    List<KnownEntry> known =
+        KnownEntry.upTo(Instant.MAX, journal).stream().filter(KnownEntry::isActive).toList();
+    List<Long> answered =
+        known.stream()
+            .map(KnownEntry::what)
+            .filter(ChallengeAnswered.class::isInstance)
+            .map(event -> ((ChallengeAnswered) event).place())
+            .toList();
+    return known.stream()
+        .filter(
+            k -> k.what() instanceof ScrutinyNoted n && n.note() == ScrutinyNoted.Note.CHALLENGE)
+        .filter(k -> !answered.contains(k.place()))
+        .map(k -> new Challenge(k.place(), k.happened(), text(k)))
+        .toList();
+  }
+
+  private static String text(KnownEntry known) {
+    Value value = known.what().answers().get(ScrutinyNoted.TEXT);
+    return value != null && value.open() instanceof Value.Text text ? text.text() : "";
+  }
+}

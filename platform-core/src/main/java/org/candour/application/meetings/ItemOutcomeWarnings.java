@@ -1,0 +1,69 @@
+package org.candour.application.meetings;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.domain.journal.Sitting;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment.Attention;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Explains why an item's outcome cannot be treated as decided: its record is unconfirmed, withdrawn
+ * or disputed, or the case was opened by mistake. The reasons come from the case and are shown with
+ * the item.
+ */
+record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
+
+  /** Returns the warnings by item, omitting cases that the caller cannot access. */
+  Map<String, List<String>> all() {
+    Map<String, List<String>> unsure = new HashMap<>();
+    for (ItemStanding item : meeting.items()) {
+      if (request.reads(item.caseId(), item.review())
+          && !item.concluded().equals(Optional.of(MeetingStatus.NOT_SHOWN))) {
+        PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+        if (Engine.outstandingDeclarations(file.caseFile(), file.assessment(), request.person())
+            .isEmpty()) {
+          unsure.put(item.item(), warnings(item, file));
+        }
+      }
+    }
+    return unsure;
+  }
+
+  private List<String> warnings(ItemStanding item, PartnershipData.Loaded file) {
+    if (file.assessment().mistake().isPresent()) {
+      return List.of(
+          "This case was closed because it was opened by mistake, so there is nothing to decide.");
+    }
+    return KnownEntry.upTo(Instant.MAX, file.caseFile().journal()).stream()
+        .filter(
+            known ->
+                known.what().basedOnSitting().filter(sitting -> isOf(item, sitting)).isPresent())
+        .reduce((first, second) -> second)
+        .map(known -> warnings(known, file))
+        .orElse(List.of());
+  }
+
+  private boolean isOf(ItemStanding item, Sitting sitting) {
+    return sitting.meeting().equals(meeting.meeting()) && sitting.item().equals(item.item());
+  }
+
+  private static List<String> warnings(KnownEntry last, PartnershipData.Loaded file) {
+    if (last.withdrawn()) {
+      return List.of("What was recorded of this item was withdrawn.");
+    }
+    return file.assessment().findings().stream()
+        .filter(finding -> finding.place() == last.place())
+        .map(Attention::reason)
+        .map(reason -> reason.says())
+        .distinct()
+        .toList();
+  }
+}

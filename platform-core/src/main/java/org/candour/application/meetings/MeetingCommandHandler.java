@@ -1,0 +1,299 @@
+package org.candour.application.meetings;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.journal.PersonalValueEraser;
+import org.candour.application.mail.MailEnqueuer;
+import org.candour.application.mail.MeetingInvitationNotifier;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Ids;
+import org.candour.application.store.MeetingRow;
+import org.candour.application.store.Store;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.retention.MeetingRecords;
+import org.candour.proof.ByteString;
+
+/** Handles commands on one meeting within a transaction. */
+record MeetingCommandHandler(CaseCommandHandler cases, String body) {
+
+  CommandContext change() {
+    return cases.change();
+  }
+
+  PartnershipId partnership() {
+    return change().partnership();
+  }
+
+  Store.Tx tx() {
+    return change().tx();
+  }
+
+  Instant now() {
+    return change().now();
+  }
+
+  String subject() {
+    return Ids.ofBody(body);
+  }
+
+  PartnershipData.Journal journal() {
+    return change().data().journal(JournalSubject.ofBody(body), subject());
+  }
+
+  BodyFile bodyFile(PartnershipData.Journal journal, Optional<String> meeting) {
+    return change().data().bodyFile(body, journal, meeting, now());
+  }
+
+  /** The body's journal after a command, with the meeting id. */
+  record UpdatedMeeting(PartnershipData.Journal journal, String meeting) {}
+
+  UpdatedMeeting call(EventTime startsAt, MeetingMode mode) {
+    PartnershipData.Journal journal = journal();
+    String meeting = Ids.next(now());
+    List<JournalEntry> entries =
+        accept(
+            bodyFile(journal, Optional.empty()),
+            journal,
+            new JournalEvent.MeetingCalled(meeting, startsAt, mode));
+    PartnershipData.Journal after = append(journal, entries);
+    tx().meetings()
+        .upsert(partnership(), new MeetingRow(body, meeting, startsAt.start(), "called", 0));
+    new RecurringDutyCalculator(partnership(), tx(), change().data(), now())
+        .rebuildDeadlines(body, after);
+    invitations().changed(body, meeting, after);
+    return new UpdatedMeeting(after, meeting);
+  }
+
+  MeetingInvitationNotifier invitations() {
+    return new MeetingInvitationNotifier(MailEnqueuer.of(change().request()));
+  }
+
+  List<JournalEntry> accept(
+      BodyFile bodyFile, PartnershipData.Journal journal, JournalEvent event) {
+    return CommandContext.requireAccepted(
+        Engine.validate(bodyFile, change().proposal(List.of(event)).notBefore(journal.entries())));
+  }
+
+  PartnershipData.Journal append(PartnershipData.Journal journal, List<JournalEntry> entries) {
+    ByteString head =
+        change().writer().append(subject(), entries, journal.head(), change().caller().framework());
+    List<JournalEntry> all = new ArrayList<>(journal.entries());
+    all.addAll(entries);
+    return new PartnershipData.Journal(all, head);
+  }
+
+  /** Erases the values if the engine accepts the command, and returns the reloaded journal. */
+  PartnershipData.Journal erase(PartnershipData.Journal journal, Command.Erase erase) {
+    return eraseValues(journal, PersonalValueEraser.toEvent(erase, journal.entries()));
+  }
+
+  PartnershipData.Journal eraseValues(PartnershipData.Journal journal, ValuesErased what) {
+    what.erased().stream()
+        .flatMap(value -> MeetingRecords.casesOf(value, journal.entries()).stream())
+        .distinct()
+        .forEach(this::requireNotesErasable);
+    return erase(journal, List.of(what));
+  }
+
+  /**
+   * Notes about a case in the minutes belong to that case, so erasing them requires access to it
+   * and no hold on it.
+   */
+  private void requireNotesErasable(String caseId) {
+    if (!change().request().hasAccess(caseId)) {
+      throw noSuchItem();
+    }
+    Optional<Reason> held = Engine.erasureHold(change().data().caseFile(caseId, now()).caseFile());
+    if (held.isPresent() && change().caller().runs()) {
+      throw new RollbackException(new Outcome.Refused<>(List.of(held.get())));
+    }
+  }
+
+  PartnershipData.Journal erase(PartnershipData.Journal journal, List<JournalEvent> what) {
+
+    append(
+        journal,
+        CommandContext.requireAccepted(
+            Engine.validate(bodyFile(journal, Optional.empty()), change().proposal(what))));
+    new PersonalValueEraser(partnership(), tx()).remove(subject(), journal.entries(), what, now());
+    return journal();
+  }
+
+  UpdatedMeeting handle(
+      String meeting, PartnershipData.Journal journal, Command.OnMeeting command) {
+    BodyFile bodyFile = bodyFile(journal, Optional.of(meeting));
+    MeetingStatus standing =
+        Engine.assess(bodyFile, meeting, asOf())
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("meeting")));
+    AttendanceCommandHandler attendance = new AttendanceCommandHandler(this, meeting);
+    AgendaItemCommandHandler items =
+        new AgendaItemCommandHandler(this, standing, bodyFile, journal);
+    MeetingRescheduler changes = new MeetingRescheduler(this, standing, bodyFile, journal);
+    item(command)
+        .map(id -> standing.item(id).orElseThrow(MeetingCommandHandler::noSuchItem))
+        .ifPresent(item -> requireItemAccess(item, standing, command));
+    if (command instanceof Command.Erase erase) {
+      return new UpdatedMeeting(erase(journal, erase), meeting);
+    }
+    if (command instanceof Command.MoveMeeting moveMeeting) {
+      return new UpdatedMeeting(changes.move(moveMeeting), meeting);
+    }
+    if (command instanceof Command.CallOffMeeting callOffMeeting) {
+      return new UpdatedMeeting(changes.callOff(callOffMeeting), meeting);
+    }
+    if (command instanceof Command.LinkMeeting linkMeeting) {
+      return new UpdatedMeeting(setLink(linkMeeting, bodyFile, journal, meeting), meeting);
+    }
+    if (command instanceof Command.AnswerInvitation answerInvitation) {
+      return new UpdatedMeeting(
+          recordResponse(answerInvitation, bodyFile, journal, meeting), meeting);
+    }
+    if (command instanceof Command.Invite invite) {
+      return new UpdatedMeeting(items.invite(invite), meeting);
+    }
+    if (command instanceof Command.EndInvitation endInvitation) {
+      return new UpdatedMeeting(items.endInvitation(endInvitation), meeting);
+    }
+    if (command instanceof Command.ListItem listItem) {
+      return new UpdatedMeeting(items.list(listItem), meeting);
+    }
+    if (command instanceof Command.DecideItem decideItem) {
+      return new UpdatedMeeting(items.decide(decideItem), meeting);
+    }
+    if (command instanceof Command.DisagreeOnItem disagreeOnItem) {
+      return new UpdatedMeeting(items.disagree(disagreeOnItem), meeting);
+    }
+    if (command instanceof Command.AttendOtherwise attendOtherwise) {
+      return new UpdatedMeeting(
+          attendance.changeAttendance(attendOtherwise, bodyFile, journal), meeting);
+    }
+    return new UpdatedMeeting(
+        command instanceof Command.CorrectAttendance correctAttendance
+            ? attendance.correct(correctAttendance, bodyFile, journal)
+            : attendance.record(command, bodyFile, journal),
+        meeting);
+  }
+
+  private PartnershipData.Journal setLink(
+      Command.LinkMeeting linkMeeting,
+      BodyFile bodyFile,
+      PartnershipData.Journal journal,
+      String meeting) {
+    Value link =
+        linkMeeting.link().isBlank()
+            ? new Value.NotKnown()
+            : new Value.Text(linkMeeting.link().strip());
+    JournalEvent linked =
+        new JournalEvent.MeetingLinked(meeting, Map.of(JournalEvent.MeetingLinked.LINK, link));
+    PartnershipData.Journal after = append(journal, accept(bodyFile, journal, linked));
+    invitations().changed(body, meeting, after);
+    return after;
+  }
+
+  /** Records the response. A deputy attending instead is sent the invitation. */
+  private PartnershipData.Journal recordResponse(
+      Command.AnswerInvitation answerInvitation,
+      BodyFile bodyFile,
+      PartnershipData.Journal journal,
+      String meeting) {
+    change().requireKnownPerson(answerInvitation.person());
+    JournalEvent answered =
+        new JournalEvent.MeetingAnswered(
+            meeting,
+            answerInvitation.person(),
+            answerInvitation.comes(),
+            answerInvitation.deputy());
+    PartnershipData.Journal after = append(journal, accept(bodyFile, journal, answered));
+    invitations()
+        .invite(answerInvitation.deputy().stream().toList(), body, meeting, after.entries());
+    return after;
+  }
+
+  private static Optional<String> item(Command.OnMeeting command) {
+    if (command instanceof Command.DecideItem decideItem) {
+      return Optional.of(decideItem.item());
+    }
+    if (command instanceof Command.DisagreeOnItem disagreeOnItem) {
+      return Optional.of(disagreeOnItem.item());
+    }
+    if (command instanceof Command.Invite invite) {
+      return Optional.of(invite.item());
+    }
+    if (command instanceof Command.EndInvitation endInvitation) {
+      return Optional.of(endInvitation.item());
+    }
+    return command instanceof Command.DeclareInterest declareInterest
+        ? Optional.of(declareInterest.item())
+        : Optional.empty();
+  }
+
+  /**
+   * Refuses an item that the caller cannot see as if it did not exist. A person who is only invited
+   * to an item may declare an interest in it, and nothing else.
+   */
+  private void requireItemAccess(
+      ItemStanding item, MeetingStatus standing, Command.OnMeeting command) {
+    if (command instanceof Command.DeclareInterest
+        && new AgendaItemVisibility(change().request()).isVisible(item, standing)) {
+      return;
+    }
+    List<Reason> against =
+        change()
+            .request()
+            .open(caseOf(item))
+            .map(RequestContext.OpenedCase::blockingReasons)
+            .orElseThrow(MeetingCommandHandler::noSuchItem);
+    if (!against.isEmpty()) {
+      throw new RollbackException(new Outcome.Refused<>(against));
+    }
+  }
+
+  /** Returns the refusal used both for a missing item and for one hidden from the caller. */
+  static RollbackException noSuchItem() {
+    return new RollbackException(
+        new Outcome.Refused<>(
+            List.of(
+                Reason.integrity("item", "This meeting shows you no such item on its agenda.")
+                    .withRemedy("Choose one of the items that the meeting shows you."))));
+  }
+
+  CaseRow caseOf(ItemStanding item) {
+    return tx().cases()
+        .byId(partnership(), item.caseId())
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+  }
+
+  /**
+   * Returns the time at which to assess the meeting. A late report uses the time of the event,
+   * because attendees may have left since.
+   */
+  private Instant asOf() {
+    return notAfterNow(change().happened());
+  }
+
+  Instant notAfterNow(EventTime when) {
+    return when.last().isAfter(now()) ? now() : when.last();
+  }
+}

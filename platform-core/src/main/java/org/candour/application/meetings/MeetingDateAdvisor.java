@@ -1,0 +1,80 @@
+package org.candour.application.meetings;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.command.Command;
+import org.candour.application.request.RequestContext;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.cases.FollowingSteps;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+
+/**
+ * Warns about a proposed meeting date while it can still be changed: it is a non-working day, or
+ * leaves no time for a step that must follow.
+ */
+record MeetingDateAdvisor(RequestContext request) {
+
+  Map<LocalDate, List<String>> of(Assessment of, Command.ListItem item, Set<LocalDate> days) {
+    Map<LocalDate, List<String>> warningsByDay = new LinkedHashMap<>();
+    for (LocalDate day : days) {
+      List<String> warnings = new ArrayList<>(closed(day).toList());
+      warnings.addAll(following(of, item.review(), item.step(), day).toList());
+      if (!warnings.isEmpty()) {
+        warningsByDay.put(day, warnings);
+      }
+    }
+    return warningsByDay;
+  }
+
+  List<String> of(LocalDate day) {
+    return closed(day).toList();
+  }
+
+  /** Returns the warnings for every case on the agenda that the caller can access. */
+  List<String> of(MeetingView view, LocalDate day) {
+    List<String> warnings = new ArrayList<>(closed(day).toList());
+    view.standing().items().stream()
+        .filter(item -> item.concluded().isEmpty())
+        .forEach(item -> warnings.addAll(of(item, day).toList()));
+    return warnings;
+  }
+
+  private Stream<String> of(ItemStanding item, LocalDate day) {
+    return request.tx().cases().byId(request.partnership(), item.caseId()).stream()
+        .flatMap(
+            row ->
+                request.open(row).stream()
+                    .flatMap(
+                        openedCase ->
+                            following(openedCase.assessment(), item.review(), item.step(), day))
+                    .map(says -> "Case " + row.reference() + ": " + says));
+  }
+
+  private Stream<String> closed(LocalDate day) {
+    return request.data().calendar().closed(day).stream()
+        .map(why -> LondonTime.format(day) + " is not a working day: " + why + ".");
+  }
+
+  private static Stream<String> following(
+      Assessment of, String review, String step, LocalDate day) {
+    return of.review(review).stream()
+        .flatMap(
+            reviewStatus ->
+                new FollowingSteps(reviewStatus, step).deadlinesLeftNoTime(day).stream())
+        .map(
+            due ->
+                LondonTime.format(day)
+                    + " leaves no day for “"
+                    + due.stepName()
+                    + "”, which has to follow"
+                    + due.day().map(last -> " by " + LondonTime.format(last)).orElse("")
+                    + ".")
+        .distinct();
+  }
+}

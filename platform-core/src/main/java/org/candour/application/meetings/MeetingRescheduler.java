@@ -1,0 +1,185 @@
+package org.candour.application.meetings;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.MeetingItemRow;
+import org.candour.application.store.MeetingRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+
+/**
+ * Reschedules or cancels a meeting, and updates every case with an undecided item in the same
+ * transaction.
+ */
+record MeetingRescheduler(
+    MeetingCommandHandler work,
+    MeetingStatus standing,
+    BodyFile bodyFile,
+    PartnershipData.Journal journal) {
+
+  PartnershipData.Journal move(Command.MoveMeeting moveMeeting) {
+    PartnershipData.Journal after =
+        appendToAll(
+            new JournalEvent.MeetingMoved(standing.meeting(), moveMeeting.startsAt()),
+            item ->
+                new JournalEvent.SittingPlanned(
+                    item.review(),
+                    item.step(),
+                    work.body(),
+                    standing.meeting(),
+                    item.item(),
+                    moveMeeting.startsAt(),
+                    Map.of()));
+    return updateProjections(after, moveMeeting.startsAt(), "called");
+  }
+
+  PartnershipData.Journal callOff(Command.CallOffMeeting callOffMeeting) {
+    PartnershipData.Journal after =
+        appendToAll(
+            new JournalEvent.MeetingCalledOff(
+                standing.meeting(), Map.of("reason", new Value.Text(callOffMeeting.reason()))),
+            item ->
+                new JournalEvent.SittingCalledOff(
+                    item.review(), item.step(), work.body(), standing.meeting(), item.item()));
+    undecidedItems().forEach(this::noLongerListed);
+    return updateProjections(after, standing.startsAt(), MeetingService.CALLED_OFF);
+  }
+
+  private PartnershipData.Journal updateProjections(
+      PartnershipData.Journal after, EventTime startsAt, String state) {
+    work.tx()
+        .meetings()
+        .upsert(
+            work.partnership(),
+            new MeetingRow(
+                work.body(), standing.meeting(), startsAt.start(), state, standing.items().size()));
+    new RecurringDutyCalculator(work.partnership(), work.tx(), work.change().data(), work.now())
+        .rebuildDeadlines(work.body(), after);
+    work.invitations().changed(work.body(), standing.meeting(), after);
+    return after;
+  }
+
+  private void noLongerListed(ItemStanding item) {
+    work.tx()
+        .meetings()
+        .upsertItem(
+            work.partnership(),
+            new MeetingItemRow(
+                work.body(),
+                standing.meeting(),
+                item.item(),
+                item.caseId(),
+                Optional.of(item.review()),
+                Optional.of(item.step()),
+                MeetingService.CALLED_OFF));
+  }
+
+  /** Returns the undecided items, in case id order. */
+  private List<ItemStanding> undecidedItems() {
+    return standing.items().stream()
+        .filter(item -> item.concluded().isEmpty())
+        .sorted(Comparator.comparing(ItemStanding::caseId))
+        .toList();
+  }
+
+  /** Appends to the body and to each case, in subject id order. */
+  private PartnershipData.Journal appendToAll(
+      JournalEvent inBody, Function<ItemStanding, JournalEvent> inCase) {
+    List<JournalEntry> entries = work.accept(bodyFile, journal, inBody);
+    List<Reason> against = new ArrayList<>();
+    undecidedItems().stream()
+        .filter(this::sortsBeforeBody)
+        .forEach(item -> against.addAll(appendToCase(item, inCase.apply(item))));
+    PartnershipData.Journal after = work.append(journal, entries);
+    undecidedItems().stream()
+        .filter(item -> !sortsBeforeBody(item))
+        .forEach(item -> against.addAll(appendToCase(item, inCase.apply(item))));
+    if (!against.isEmpty()) {
+      throw new RollbackException(new Outcome.Refused<>(against.stream().distinct().toList()));
+    }
+    return after;
+  }
+
+  private boolean sortsBeforeBody(ItemStanding item) {
+    return item.caseId().compareTo(work.subject()) < 0;
+  }
+
+  /**
+   * Appends to a case and returns any reasons for refusal, so that all of them can be reported
+   * together.
+   */
+  private List<Reason> appendToCase(ItemStanding item, JournalEvent event) {
+    CaseRow row = work.caseOf(item);
+    CaseCommandHandler cases = work.cases();
+    PartnershipData.Journal journal =
+        cases.change().data().journal(JournalSubject.ofCase(row.id()), row.id());
+    if (settledElsewhere(item, row, journal)) {
+      cases.appendIfAccepted(row, journal, List.of(event));
+      return List.of();
+    }
+    try {
+      cases.append(row, journal, List.of(event));
+      return List.of();
+    } catch (RollbackException undone) {
+      if (undone.outcome() instanceof Outcome.Refused<?> refused) {
+        return refused.reasons().stream().map(reason -> ofCase(row, reason)).toList();
+      }
+      throw undone;
+    }
+  }
+
+  /**
+   * Returns whether the step has already been decided, in which case no meeting date can conflict
+   * with it.
+   */
+  private boolean settledElsewhere(
+      ItemStanding item, CaseRow row, PartnershipData.Journal journalOfCase) {
+    return Engine.assess(
+            work.change().data().asCaseFile(row.id(), journalOfCase),
+            work.cases().latest(journalOfCase.entries()),
+            work.now())
+        .review(item.review())
+        .flatMap(review -> review.step(item.step()))
+        .map(StepStatus::isDone)
+        .orElse(true);
+  }
+
+  /**
+   * Prefixes the reason with its case. A user without access to the case is shown only the rule.
+   */
+  private Reason ofCase(CaseRow row, Reason reason) {
+    return work.change().request().reads(row.id(), ReviewType.OF_CASE)
+        ? new Reason(
+            reason.kind(),
+            "Case " + row.reference() + ": " + reason.says(),
+            reason.remedy(),
+            reason.rule(),
+            reason.field())
+        : new Reason(
+            reason.kind(),
+            "Something on the agenda that is not shown to you stands against this.",
+            Optional.of("Ask the business unit, or give the reason why it has to be so."),
+            reason.rule(),
+            reason.field());
+  }
+}

@@ -1,0 +1,327 @@
+package org.candour.application.meetings;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.mail.MeetingInvitationNotifier;
+import org.candour.application.request.CapacityFormatter;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.CaseRow;
+import org.candour.domain.body.Actor;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.SeatingResult;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.access.BodyVisibility;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.Invitees;
+import org.candour.engine.meetings.Invitees.Invitee;
+import org.candour.engine.meetings.MeetingRecorders;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.text.NameComparator;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
+
+/** Builds the {@link MeetingView} for a user. */
+record MeetingViewBuilder(RequestContext request) {
+
+  private PartnershipId partnership() {
+    return request.partnership();
+  }
+
+  /** Returns the meeting with only the items visible to the caller. */
+  Optional<MeetingView> of(String body, String meeting, PartnershipData.Journal journal) {
+    BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
+    Optional<MeetingStatus> whole = Engine.assess(bodyFile, meeting, request.now());
+    boolean files = whole.filter(meetingStatus -> seesFiles(meetingStatus, bodyFile)).isPresent();
+    List<Invitee> expected =
+        whole.map(meetingStatus -> expected(meetingStatus, bodyFile)).orElse(List.of());
+    return whole
+        .map(standing -> standing.only(new AgendaItemVisibility(request).items(standing)))
+        .map(standing -> standing.withholding(unseen(standing, bodyFile)))
+        .flatMap(
+            standing ->
+                request
+                    .data()
+                    .history()
+                    .on(standing.startsAt().day())
+                    .map(f -> of(f, standing, bodyFile, journal, files, expected)));
+  }
+
+  /**
+   * Returns all invitees to those who administer the meetings. Other users see only their own
+   * response.
+   */
+  private List<Invitee> expected(MeetingStatus whole, BodyFile bodyFile) {
+    return new Invitees(bodyFile, whole)
+        .all().stream()
+            .filter(invitee -> administers(whole) || invitee.person().equals(request.person()))
+            .toList();
+  }
+
+  private boolean administers(MeetingStatus meeting) {
+    Authority now =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    return request.caller().scrutinises()
+        || MeetingRecorders.includes(request.person(), meeting.body(), now);
+  }
+
+  /**
+   * Returns whether the caller may see the meeting's files. They may mention any case on the
+   * agenda, so the caller must administer or scrutinise the body's meetings and be able to see
+   * every item.
+   */
+  private boolean seesFiles(MeetingStatus whole, BodyFile bodyFile) {
+    return administers(whole)
+        && whole.items().stream().allMatch(item -> request.reads(item.caseId(), item.review()))
+        && unseen(whole, bodyFile).isEmpty();
+  }
+
+  /**
+   * Returns the items whose step the caller may not see yet, or whose case requires a declaration
+   * from them first.
+   */
+  private Set<String> unseen(MeetingStatus standing, BodyFile bodyFile) {
+    boolean declaring =
+        request
+            .data()
+            .history()
+            .on(LondonTime.dayOf(request.now()))
+            .map(f -> !f.access().declarations().isEmpty())
+            .orElse(false);
+    return standing.items().stream()
+        .filter(item -> (declaring || hides(item, bodyFile)) && unseen(item))
+        .map(ItemStanding::item)
+        .collect(Collectors.toSet());
+  }
+
+  private boolean hides(ItemStanding item, BodyFile bodyFile) {
+    return Optional.ofNullable(bodyFile.cases().get(item.caseId()))
+        .flatMap(summary -> type(summary, item.review()))
+        .map(type -> !type.blind().isEmpty())
+        .orElse(false);
+  }
+
+  private Optional<ReviewType> type(BodyFile.CaseSummary summary, String review) {
+    return request
+        .data()
+        .history()
+        .version(summary.versions().getOrDefault(review, 0))
+        .map(f -> f.reviews().get(summary.types().getOrDefault(review, "")));
+  }
+
+  private boolean unseen(ItemStanding item) {
+    PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+    PersonId person = request.person();
+    return !Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person).isEmpty()
+        || Engine.visibleTo(file.caseFile(), file.assessment(), person).unseen().stream()
+            .anyMatch(u -> u.review().equals(item.review()) && u.step().id().equals(item.step()));
+  }
+
+  private MeetingView of(
+      Framework framework,
+      MeetingStatus standing,
+      BodyFile bodyFile,
+      PartnershipData.Journal journal,
+      boolean files,
+      List<Invitee> expected) {
+    Body body = framework.body(standing.body()).orElseThrow();
+    Map<String, String> names = request.data().names();
+    return new MeetingView(
+        request.caller(),
+        framework,
+        standing,
+        body.seats(),
+        candidates(framework, body, standing, bodyFile, names),
+        labels(standing, bodyFile),
+        names,
+        new BodyVisibility(request.person(), administers(standing))
+            .history(journal.entries(), entry -> isVisible(entry, standing)),
+        JournalWriter.tag(journal.head()).hex(),
+        Engine.agenda(framework, standing.body(), standing.startsAt().day()),
+        request.data().calendar().closed(standing.startsAt().day()),
+        mayChange(standing, bodyFile),
+        new ItemOutcomeWarnings(request, standing).all(),
+        files,
+        expected,
+        expected.isEmpty() && !administers(standing)
+            ? ""
+            : MeetingInvitationNotifier.link(standing.meeting(), journal.entries()),
+        administers(standing));
+  }
+
+  /** Returns whether the engine would accept a cancellation from the caller now. */
+  private boolean mayChange(MeetingStatus standing, BodyFile bodyFile) {
+    JournalEvent off =
+        new JournalEvent.MeetingCalledOff(
+            standing.meeting(), Map.of("reason", new Value.Text("It is asked about.")));
+    Proposal asked =
+        new Proposal(
+            List.of(off),
+            new AtInstant(request.now()),
+            request.now(),
+            new Actor(request.person(), ""),
+            EntryBasis.ACT,
+            Optional.empty());
+    return Engine.validate(bodyFile, asked.notBefore(bodyFile.journal()))
+        instanceof Ruling.Admitted;
+  }
+
+  /** Selects this meeting's entries, except those about hidden items. */
+  private static boolean isVisible(JournalEntry entry, MeetingStatus standing) {
+    if (!AgendaItemVisibility.meeting(entry.what()).equals(Optional.of(standing.meeting()))) {
+      return false;
+    }
+    return AgendaItemVisibility.item(entry.what())
+        .map(
+            item ->
+                standing.item(item).isPresent()
+                    && (!(entry.what() instanceof JournalEvent.ItemConcluded)
+                        || standing
+                            .item(item)
+                            .flatMap(ItemStanding::concluded)
+                            .filter(MeetingStatus.NOT_SHOWN::equals)
+                            .isEmpty()))
+        .orElse(true);
+  }
+
+  private Map<String, MeetingView.CaseLabel> labels(MeetingStatus standing, BodyFile bodyFile) {
+    Map<String, MeetingView.CaseLabel> labels = new LinkedHashMap<>();
+    Map<String, String> references =
+        request.tx().cases().atMeeting(partnership(), standing.body(), standing.meeting()).stream()
+            .collect(Collectors.toMap(CaseRow::id, CaseRow::reference));
+    for (ItemStanding item : standing.items()) {
+      String reference = references.getOrDefault(item.caseId(), "");
+      BodyFile.CaseSummary summary =
+          bodyFile
+              .cases()
+              .getOrDefault(item.caseId(), new BodyFile.CaseSummary(Facts.none(), Map.of()));
+      labels.put(
+          item.caseId(),
+          label(reference, CaseViewBuilder.title(summary.facts(), reference), item, summary));
+    }
+    return labels;
+  }
+
+  private MeetingView.CaseLabel label(
+      String reference, String title, ItemStanding item, BodyFile.CaseSummary summary) {
+    Optional<Step> step = type(summary, item.review()).flatMap(type -> type.step(item.step()));
+    boolean opens = request.reads(item.caseId(), item.review());
+    String initials = opens && declared(item) ? CaseSubject.of(summary.facts()).initials() : "";
+    return new MeetingView.CaseLabel(
+        reference,
+        initials.isEmpty() ? title : title + " (" + initials + ")",
+        step.map(MeetingViewBuilder::options).orElse(List.of()),
+        step.map(Step::name).orElse(item.step()),
+        opens,
+        opens ? challenges(item) : List.of());
+  }
+
+  /** Returns no challenges until the caller has made the required declarations. */
+  private List<Challenge> challenges(ItemStanding item) {
+    PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+    return Challenge.unanswered(
+        Engine.visibleTo(file.caseFile(), file.assessment(), request.person()).journal());
+  }
+
+  private boolean declared(ItemStanding item) {
+    PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+    return Engine.outstandingDeclarations(file.caseFile(), file.assessment(), request.person())
+        .isEmpty();
+  }
+
+  /** Returns the options of a decision or endorsement step. */
+  private static List<DecisionOption> options(Step step) {
+    if (step instanceof Step.Endorsement endorsement) {
+      return endorsement.options();
+    }
+    return step instanceof Step.Decision decision ? decision.options() : List.of();
+  }
+
+  private List<MeetingView.Candidate> candidates(
+      Framework framework,
+      Body body,
+      MeetingStatus standing,
+      BodyFile bodyFile,
+      Map<String, String> names) {
+    List<MeetingView.Candidate> candidates = new ArrayList<>();
+    SeatResolver seating =
+        new SeatResolver(framework.register(), body, request.data().appointments());
+    Set<PersonId> people = new java.util.LinkedHashSet<>();
+    request.data().appointments().all().stream()
+        .filter(
+            a ->
+                a.isActiveOn(standing.startsAt().day())
+                    || a.isActiveOn(LondonTime.dayOf(request.now())))
+        .map(Appointment::person)
+        .forEach(people::add);
+    standing.present().stream().map(a -> a.person()).forEach(people::add);
+    for (PersonId person : people) {
+      List<String> seats = seats(seating, person, standing, bodyFile);
+      String name = names.getOrDefault(person.value(), person.value());
+      candidates.add(
+          new MeetingView.Candidate(
+              person.value(),
+              name,
+              agency(person, framework),
+              seats,
+              CapacityFormatter.of(
+                  person, request.data(), framework, LondonTime.dayOf(request.now()))));
+    }
+    candidates.sort(Comparator.comparing(MeetingView.Candidate::name, NameComparator.UK));
+    return candidates;
+  }
+
+  private String agency(PersonId person, Framework framework) {
+    return request
+        .data()
+        .appointments()
+        .agenciesOf(person, LondonTime.dayOf(request.now()))
+        .stream()
+        .sorted()
+        .map(framework.register()::agencyName)
+        .findFirst()
+        .orElse("");
+  }
+
+  private static List<String> seats(
+      SeatResolver seating, PersonId person, MeetingStatus standing, BodyFile bodyFile) {
+    return standing.items().stream()
+        .map(i -> bodyFile.cases().get(i.caseId()))
+        .filter(java.util.Objects::nonNull)
+        .map(summary -> seating.of(person, "", standing.startsAt().day(), summary.facts()))
+        .map(SeatingResult::offers)
+        .flatMap(List::stream)
+        .map(
+            o ->
+                o.seat().name()
+                    + (o.as() == org.candour.domain.body.AttendanceClass.DEPUTY ? " (deputy)" : ""))
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,246 @@
+package org.candour.application.meetings;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.DueRow;
+import org.candour.application.store.Ids;
+import org.candour.application.store.PageOfCases;
+import org.candour.application.store.Store;
+import org.candour.domain.body.frequency.AfterOccasion;
+import org.candour.domain.body.frequency.Frequency;
+import org.candour.domain.body.frequency.WhileLive;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.Occasion;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.access.BodyVisibility;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.DutyHistory;
+import org.candour.engine.meetings.MeetingRecorders;
+import org.candour.engine.meetings.RecurringObligation;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Calculates recurring meetings and duties outside any review, for a body or for no body. Uses the
+ * body's journal and, where a rule depends on them, the open cases.
+ */
+public record RecurringDutyCalculator(
+    PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+  /** The pseudo-step of a deadline row for a required meeting. No duty has this id. */
+  public static final String MEETING = "next meeting";
+
+  private LocalDate today() {
+    return LondonTime.dayOf(now);
+  }
+
+  private Optional<Framework> framework() {
+    return data.history().on(today());
+  }
+
+  /** Returns the body's view, or empty if the framework has no such body. */
+  Optional<BodyView> of(PersonId by, String body) {
+    return framework()
+        .filter(f -> body.equals(BodyFile.NO_BODY) || f.bodies().containsKey(body))
+        .map(f -> of(f, by, body, journal(body)));
+  }
+
+  private PartnershipData.Journal journal(String body) {
+    return data.journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+  }
+
+  BodyView of(Framework framework, PersonId by, String body, PartnershipData.Journal journal) {
+    DutyHistory practice = history(framework, body, journal.entries());
+    List<RecurringDuty> duties = duties(framework, body).toList();
+    Authority authority = Authority.at(now, data.history(), data.appointments());
+    boolean member =
+        authority.isScrutineer(by)
+            || MeetingRecorders.includes(by, body, authority)
+            || duties.stream().anyMatch(duty -> mayDo(framework, by, duty));
+    List<JournalEntry> visible =
+        new BodyVisibility(by, member)
+            .history(journal.entries(), entry -> entry.what() instanceof JournalEvent.DutyDone);
+    return new BodyView(
+        framework,
+        body,
+        today(),
+        programme(framework, body, practice),
+        duties,
+        dutyStatuses(framework, body, practice),
+        Optional.ofNullable(framework.bodies().get(body))
+            .map(constitution -> constitution.agenda().items())
+            .orElse(List.of()),
+        done(visible, true),
+        done(visible, false),
+        duties.stream().filter(d -> mayDo(framework, by, d)).map(RecurringDuty::id).toList(),
+        data.names(),
+        JournalWriter.tag(journal.head()).hex());
+  }
+
+  private static Stream<RecurringDuty> duties(Framework framework, String body) {
+    return framework.duties().values().stream()
+        .filter(duty -> duty.body().orElse(BodyFile.NO_BODY).equals(body));
+  }
+
+  private List<RecurringObligation> programme(
+      Framework framework, String body, DutyHistory practice) {
+    return Engine.programme(framework, body, practice, today(), data.calendar());
+  }
+
+  private List<RecurringObligation> dutyStatuses(
+      Framework framework, String body, DutyHistory practice) {
+    List<String> dutyIds = duties(framework, body).map(RecurringDuty::id).toList();
+    return Engine.duties(framework, practice, today(), data.calendar()).stream()
+        .filter(recurring -> dutyIds.contains(recurring.id()))
+        .toList();
+  }
+
+  /** Permits the duty's owner, and the business unit, which may report on their behalf. */
+  private boolean mayDo(Framework framework, PersonId by, RecurringDuty duty) {
+    Authority authority = Authority.at(now, data.history(), data.appointments());
+    return authority.isBusinessUnit(by)
+        || duty.owner().isHeldBy(by, today(), framework.seats(authority.held(), Facts.none()));
+  }
+
+  /**
+   * Returns the entries that record a duty as done, newest first.
+   *
+   * @param counted true for the entries that count, false for those that do not
+   */
+  private static List<JournalEntry> done(List<JournalEntry> journal, boolean counted) {
+    List<Long> takenBack =
+        journal.stream()
+            .filter(JournalEntry::effective)
+            .map(JournalEntry::what)
+            .filter(Corrected.class::isInstance)
+            .map(event -> ((Corrected) event).place())
+            .toList();
+    return journal.stream()
+        .filter(e -> e.what() instanceof JournalEvent.DutyDone)
+        .filter(e -> (e.effective() && !takenBack.contains(e.place())) == counted)
+        .sorted(Comparator.comparing(JournalEntry::place).reversed())
+        .toList();
+  }
+
+  private DutyHistory history(Framework framework, String body, List<JournalEntry> journal) {
+    DutyHistory known = DutyHistory.in(body, journal, LondonTime.dayOf(now));
+    DutyHistory own =
+        tx.partnerships()
+            .find(p)
+            .map(
+                storedPartnership ->
+                    known.beginning(LondonTime.dayOf(storedPartnership.openedAt())))
+            .orElse(known);
+    return dependsOnCases(framework, body) ? own.withCases(framework, openCases()) : own;
+  }
+
+  private static boolean dependsOnCases(Framework framework, String body) {
+    Stream<Frequency> meetings =
+        Optional.ofNullable(framework.bodies().get(body)).map(Constitution::meetings).stream()
+            .flatMap(List::stream)
+            .map(programme -> programme.frequency());
+    return Stream.concat(
+            meetings, duties(framework, body).flatMap(duty -> duty.frequencies().stream()))
+        .anyMatch(frequency -> dependsOnCases(framework, frequency));
+  }
+
+  private static boolean dependsOnCases(Framework framework, Frequency frequency) {
+    return frequency instanceof WhileLive
+        || (frequency instanceof AfterOccasion after
+            && Optional.ofNullable(framework.occasions().get(after.occasion()))
+                .flatMap(Occasion::review)
+                .isPresent());
+  }
+
+  /** Assesses every open case. These contain all live reviews and recent occasions. */
+  private List<Assessment> openCases() {
+    List<Assessment> all = new ArrayList<>();
+    List<CaseRow> rows = tx.cases().openAfter(p, "", PageOfCases.SIZE);
+    while (!rows.isEmpty()) {
+      rows.forEach(
+          row ->
+              all.add(
+                  Engine.assess(
+                      data.asCaseFile(
+                          row.id(), data.journal(JournalSubject.ofCase(row.id()), row.id())),
+                      now,
+                      now)));
+      rows = tx.cases().openAfter(p, rows.get(rows.size() - 1).id(), PageOfCases.SIZE);
+    }
+    return all;
+  }
+
+  /** Rebuilds a body's deadline rows from its current journal. */
+  void rebuildDeadlines(String body, PartnershipData.Journal journal) {
+    framework().ifPresent(f -> rebuildDeadlines(f, body, journal));
+  }
+
+  private void rebuildDeadlines(Framework framework, String body, PartnershipData.Journal journal) {
+    if (!hasRecurringWork(framework, body)) {
+      return;
+    }
+    DutyHistory practice = history(framework, body, journal.entries());
+    Stream<DueRow> meetings =
+        programme(framework, body, practice).stream()
+            .flatMap(recurring -> row(recurring, MEETING).stream());
+    Stream<DueRow> duties =
+        dutyStatuses(framework, body, practice).stream()
+            .flatMap(recurring -> row(recurring, recurring.id()).stream());
+    tx.journals().begin(p, Ids.ofBody(body), "body");
+    tx.dueDates().replace(p, Ids.ofBody(body), Stream.concat(meetings, duties).distinct().toList());
+  }
+
+  private static boolean hasRecurringWork(Framework framework, String body) {
+    return duties(framework, body).findAny().isPresent()
+        || Optional.ofNullable(framework.bodies().get(body))
+            .filter(constitution -> !constitution.meetings().isEmpty())
+            .isPresent();
+  }
+
+  private static Optional<DueRow> row(RecurringObligation recurring, String step) {
+    if (!recurring.expected().open()) {
+      return Optional.empty();
+    }
+    Instant before = LondonTime.endOf(recurring.expected().by()).truncatedTo(ChronoUnit.MICROS);
+    return Optional.of(
+        new DueRow(
+            Optional.empty(),
+            recurring.rule().id().value(),
+            step,
+            recurring.owes(),
+            0,
+            JournalWriter.occurrence(0, before),
+            before,
+            "open"));
+  }
+
+  /**
+   * Rebuilds the deadline rows of every body, because the passing of a day can make something due.
+   */
+  void rebuildAll() {
+    framework()
+        .ifPresent(
+            f ->
+                Stream.concat(f.bodies().keySet().stream(), Stream.of(BodyFile.NO_BODY))
+                    .filter(body -> hasRecurringWork(f, body))
+                    .forEach(body -> rebuildDeadlines(f, body, journal(body))));
+  }
+}

@@ -1,0 +1,70 @@
+package org.candour.application.meetings;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.candour.application.request.Clocks;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredPartnership;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Rebuilds the deadline rows of recurring meetings and duties, using the same code as the write
+ * path.
+ *
+ * <p>The passing of time writes no entries. It can only make something due or missed.
+ */
+@ApplicationScoped
+public class RecurringDutyProjector {
+  private static final String LEASE = "coming-round";
+
+  private final Store store;
+  private final ReferenceDataCache policies;
+  private final InstantSource clock;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected RecurringDutyProjector() {
+    this.store = null;
+    this.policies = null;
+    this.clock = null;
+  }
+
+  @Inject
+  public RecurringDutyProjector(Store store, ReferenceDataCache policies, InstantSource clock) {
+    this.store = store.withLongTimeout();
+    this.policies = policies;
+    this.clock = clock;
+  }
+
+  /**
+   * Acquires the lease and returns the open partnerships, or none if another node holds it.
+   *
+   * @param holder the name of this node
+   * @param length the duration of the lease
+   */
+  public List<PartnershipId> acquirePartnerships(String holder, Duration length) {
+    return store.inTransactionWithRetry(
+        tx ->
+            tx.leases().tryLease(LEASE, holder, length)
+                ? tx.partnerships().all().stream().map(StoredPartnership::id).toList()
+                : List.of());
+  }
+
+  /** Rebuilds the deadline rows of every body in an open partnership. */
+  public void rebuild(PartnershipId partnership) {
+    store.inTransactionWithRetry(
+        tx -> {
+          Instant now = Clocks.now(clock, partnership, tx);
+          new RecurringDutyCalculator(
+                  partnership, tx, new PartnershipData(partnership, tx, policies, now), now)
+              .rebuildAll();
+          return partnership;
+        });
+  }
+}

@@ -1,0 +1,190 @@
+package org.candour.application.minutes;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.mail.MailEnqueuer;
+import org.candour.application.mail.MailKind;
+import org.candour.application.mail.MinutesMailRenderer;
+import org.candour.application.meetings.BodyJournal;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.Ids;
+import org.candour.application.store.StoredEntry;
+import org.candour.application.store.WriteConflictException;
+import org.candour.application.store.minutes.MinutesTextRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.MinutesAnswered;
+import org.candour.domain.journal.JournalEvent.MinutesSent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.meetings.MinutesStatus.Submission;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.proof.ByteString;
+
+/** Handles the commands that edit, send, confirm or return minutes, each in one transaction. */
+record MinutesCommandHandler(CommandContext change, String body, String meeting) {
+
+  private MinutesViewBuilder views() {
+    return new MinutesViewBuilder(change.request(), body, meeting);
+  }
+
+  private String subject() {
+    return Ids.ofBody(body);
+  }
+
+  void execute(Command.OnMinutes command) {
+    if (command instanceof Command.WriteMinutes writeMinutes) {
+      write(writeMinutes);
+    } else if (command instanceof Command.SendMinutes sendMinutes) {
+      send(sendMinutes);
+    } else {
+      answer((Command.AnswerMinutes) command);
+    }
+  }
+
+  private static RollbackException refused(Reason reason) {
+    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+  }
+
+  private static RollbackException notFound() {
+    return new RollbackException(new Outcome.NotFound<>("minutes"));
+  }
+
+  /**
+   * Saves a part with optimistic locking, so that a colleague's concurrent edit is never silently
+   * overwritten.
+   */
+  private void write(Command.WriteMinutes writeMinutes) {
+    MinutesView view =
+        views()
+            .of(Optional.of(views().status().confirmed().size() + 1))
+            .filter(MinutesView::writes)
+            .orElseThrow(MinutesCommandHandler::notFound);
+    MinutesPart part =
+        view.part(writeMinutes.part())
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity("part", "These minutes show you no such part.")
+                            .withRemedy("Choose one of the parts that they have.")));
+    new Field("text", "Notes", Optional.empty(), FieldKind.NARRATIVE, List.of(), true)
+        .validate(new Value.Text(writeMinutes.text()))
+        .ifPresent(
+            wrong -> {
+              throw refused(wrong);
+            });
+    refuseIfCaseErased(part.id());
+    if (!part.versionTag().equals(writeMinutes.seen())) {
+      throw new RollbackException(new Outcome.Changed<>(view));
+    }
+    int number =
+        Optional.ofNullable(views().texts().get(part.id())).map(MinutesTextRow::number).orElse(0);
+    MinutesTextRow row =
+        new MinutesTextRow(
+            body,
+            meeting,
+            part.id(),
+            number + 1,
+            change.person(),
+            change.now(),
+            ByteString.utf8(writeMinutes.text().strip()));
+    if (!change.tx().minutes().put(change.partnership(), row)) {
+      throw new WriteConflictException(
+          "this part of the minutes", new IllegalStateException("written before"));
+    }
+  }
+
+  /** Retention has finished with an erased case, so it would never reach a new note about it. */
+  private void refuseIfCaseErased(String part) {
+    for (JournalEntry entry :
+        change.data().journal(JournalSubject.ofBody(body), subject()).entries()) {
+      if (entry.what() instanceof JournalEvent.ItemListed item
+          && item.item().equals(part)
+          && RetentionStatus.ended(
+                  change.data().caseFile(item.caseId(), change.now()).journal().entries())
+              .isPresent()) {
+        throw refused(
+            Reason.integrity(
+                "part", "This case has been erased, so you cannot add notes about it."));
+      }
+    }
+  }
+
+  private void send(Command.SendMinutes sendMinutes) {
+    MinutesGenerator today =
+        MinutesGenerator.of(change.request(), body, meeting, Optional.empty())
+            .orElseThrow(MinutesCommandHandler::notFound);
+    PersonId chair =
+        sendMinutes
+            .chair()
+            .or(() -> MinutesViewBuilder.chairs(today, change.now()).stream().findFirst())
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity("chair", "Nobody is there to confirm these minutes.")
+                            .withRemedy("Record who was at the meeting, and who chaired it.")));
+    Map<String, MinutesTextRow> rows = views().texts();
+    Map<String, String> texts = new HashMap<>(MinutesViewBuilder.lastSentTexts(views().status()));
+    rows.forEach((part, row) -> texts.put(part, row.content().utf8()));
+    Map<String, Value> answers = new HashMap<>();
+    texts.forEach(
+        (part, text) -> {
+          if (!text.isBlank()) {
+            answers.put(part, new Value.Text(text));
+          }
+        });
+    JournalEntry entry =
+        new BodyJournal(change, body).add(meeting, new MinutesSent(meeting, chair, answers));
+    rows.keySet()
+        .forEach(part -> change.tx().minutes().remove(change.partnership(), body, meeting, part));
+    assignTo(Optional.of(chair), entry);
+  }
+
+  private void answer(Command.AnswerMinutes answerMinutes) {
+    Optional<Submission> sent =
+        views().status().waiting().filter(waiting -> waiting.place() == answerMinutes.place());
+    String hash =
+        sent.flatMap(
+                waiting ->
+                    change.tx().journals().of(change.partnership(), subject()).stream()
+                        .filter(entry -> entry.place() == waiting.place())
+                        .findFirst())
+            .map(StoredEntry::hash)
+            .map(ByteString::hex)
+            .orElse("");
+    JournalEntry entry =
+        new BodyJournal(change, body)
+            .add(
+                meeting,
+                new MinutesAnswered(
+                    meeting,
+                    answerMinutes.place(),
+                    hash,
+                    answerMinutes.confirms(),
+                    answerMinutes.reason().isBlank()
+                        ? Map.of()
+                        : Map.of(MinutesAnswered.REASON, new Value.Text(answerMinutes.reason()))));
+    assignTo(sent.filter(waiting -> !answerMinutes.confirms()).map(Submission::by), entry);
+  }
+
+  /** Puts the minutes on the person's work list and notifies them by email. */
+  private void assignTo(Optional<PersonId> person, JournalEntry entry) {
+    change.tx().minutes().assignTo(change.partnership(), body, meeting, person);
+    MailEnqueuer.of(change.request())
+        .enqueue(
+            person.filter(who -> !who.equals(change.person())).stream().toList(),
+            MailKind.YOURS,
+            subject(),
+            MinutesMailRenderer.outboxKey(body, meeting),
+            Long.toString(entry.place()));
+  }
+}

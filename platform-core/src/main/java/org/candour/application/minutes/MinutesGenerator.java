@@ -1,0 +1,176 @@
+package org.candour.application.minutes;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.Ids;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.MeetingCalled;
+import org.candour.domain.journal.JournalEvent.MeetingCalledOff;
+import org.candour.domain.journal.JournalEvent.MeetingMoved;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.Invitees;
+import org.candour.engine.meetings.Invitees.Invitee;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MinutesConfirmers;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Generates the parts of a meeting's minutes from the journals, as known at an instant.
+ *
+ * <p>The text is not stored separately, so an erasure in a case also applies to its minutes.
+ *
+ * @param knownAt the instant; empty for now
+ */
+record MinutesGenerator(
+    RequestContext request, BodyFile bodyFile, MeetingStatus meeting, Optional<Instant> knownAt) {
+  private static final String MEETING = "meeting";
+  private static final String ATTENDANCE = "attendance";
+  private static final String OTHER = "other-business";
+
+  /**
+   * The id of the part about the next meeting. It keeps what was known when the minutes were sent.
+   */
+  static final String NEXT = "next-meeting";
+
+  /**
+   * A visible part of the minutes.
+   *
+   * @param caseId the case it concerns; empty if none
+   */
+  record Part(String id, String title, Optional<String> caseId, List<Passage> says) {}
+
+  static Optional<MinutesGenerator> of(
+      RequestContext request, String body, String meeting, Optional<Instant> knownAt) {
+    PartnershipData.Journal whole =
+        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.Journal known =
+        new PartnershipData.Journal(
+            whole.entries().stream()
+                .filter(
+                    entry -> knownAt.map(at -> !entry.stamp().recorded().isAfter(at)).orElse(true))
+                .toList(),
+            whole.head());
+    BodyFile bodyFile = request.data().bodyFile(body, known, Optional.of(meeting), request.now());
+    return Engine.assess(bodyFile, meeting, request.now())
+        .filter(standing -> !standing.calledOff())
+        .map(standing -> new MinutesGenerator(request, bodyFile, standing, knownAt));
+  }
+
+  /** Returns the parts the caller may read, in order. Items of inaccessible cases are omitted. */
+  List<Part> parts() {
+    List<Part> parts = new ArrayList<>();
+    parts.add(part(MEETING, "The meeting", held()));
+    parts.add(part(ATTENDANCE, "Who was there", attendance()));
+    new MinutesItemGenerator(this).all().forEach(parts::add);
+    parts.add(part(OTHER, "Other business", List.of()));
+    parts.add(part(NEXT, "Next meeting", List.of(new Passage.Words(next()))));
+    return parts;
+  }
+
+  private static Part part(String id, String title, List<Passage> says) {
+    return new Part(id, title, Optional.empty(), says);
+  }
+
+  String name(PersonId person) {
+    return request.data().names().getOrDefault(person.value(), person.value());
+  }
+
+  String names(Stream<PersonId> people) {
+    return people.map(this::name).distinct().collect(Collectors.joining(", "));
+  }
+
+  /** Returns everyone who was present at any time. */
+  List<Attendee> attended() {
+    return Stream.concat(meeting.present().stream(), meeting.left().stream()).toList();
+  }
+
+  private List<Passage> held() {
+    List<PersonId> chaired = new MinutesConfirmers(bodyFile, meeting).chaired();
+    return List.of(
+        new Passage.Answer("Started", meeting.startsAt().words()),
+        new Passage.Answer(
+            "Held",
+            meeting.mode() == MeetingMode.REMOTE ? "Online" : "In a room, and online for some"),
+        new Passage.Answer(
+            "In the chair",
+            chaired.isEmpty() ? "Nobody is recorded as chairing." : names(chaired.stream())));
+  }
+
+  private List<Passage> attendance() {
+    List<Passage> says = new ArrayList<>();
+    List<List<String>> rows =
+        attended().stream()
+            .map(attendee -> List.of(name(attendee.person()), attendee.shownAs(), as(attendee)))
+            .distinct()
+            .toList();
+    says.add(
+        rows.isEmpty()
+            ? new Passage.Words("Nobody is recorded as having been there.")
+            : new Passage.Table("Who was there", List.of("Name", "For", "As"), rows));
+    List<String> apologies =
+        new Invitees(bodyFile, meeting)
+            .all().stream()
+                .filter(Invitee::apologises)
+                .filter(
+                    invitee ->
+                        attended().stream().noneMatch(a -> a.person().equals(invitee.person())))
+                .map(this::apology)
+                .toList();
+    if (!apologies.isEmpty()) {
+      says.add(new Passage.Answer("Apologies", String.join("\n", apologies)));
+    }
+    return says;
+  }
+
+  private static String as(Attendee attendee) {
+    String as = attendee.as().words().replaceFirst("^an? ", "");
+    return Character.toUpperCase(as.charAt(0))
+        + as.substring(1)
+        + (attendee.mode() == MeetingMode.REMOTE ? ", online" : "");
+  }
+
+  private String apology(Invitee invitee) {
+    return name(invitee.person())
+        + (invitee.seats().isEmpty() ? "" : " (" + String.join("; ", invitee.seats()) + ")")
+        + invitee
+            .said()
+            .flatMap(JournalEvent.MeetingAnswered::deputy)
+            .map(deputy -> ", who sent " + name(deputy))
+            .orElse("");
+  }
+
+  /** Describes the first meeting scheduled after this one. */
+  private String next() {
+    Map<String, EventTime> set = new LinkedHashMap<>();
+    for (KnownEntry known : KnownEntry.upTo(Instant.MAX, bodyFile.journal())) {
+      if (known.isActive() && known.what() instanceof MeetingCalled meetingCalled) {
+        set.put(meetingCalled.meeting(), meetingCalled.startsAt());
+      } else if (known.isActive() && known.what() instanceof MeetingMoved meetingMoved) {
+        set.put(meetingMoved.meeting(), meetingMoved.startsAt());
+      } else if (known.isActive() && known.what() instanceof MeetingCalledOff meetingCalledOff) {
+        set.remove(meetingCalledOff.meeting());
+      }
+    }
+    return set.values().stream()
+        .filter(when -> when.start().isAfter(meeting.startsAt().start()))
+        .min(Comparator.comparing(EventTime::start))
+        .map(when -> "On " + when.words() + ".")
+        .orElse("None has been set.");
+  }
+}

@@ -1,0 +1,78 @@
+package org.candour.application.minutes;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.MeetingRow;
+import org.candour.application.store.ReadKind;
+
+/** Commands and queries on meeting minutes. */
+public record MinutesService(CommandRunner runner, QueryRunner queries) {
+
+  /**
+   * Returns a meeting's minutes as the caller may read them.
+   *
+   * @param version the version; if empty, the newest available to the caller
+   */
+  public Optional<MinutesView> view(
+      TenantUser who, String body, String meeting, Optional<Integer> version) {
+    return queries.find(
+        who,
+        ReadKind.MEETING,
+        request -> new MinutesViewBuilder(request, body, meeting).viewAndLog(version));
+  }
+
+  /** Returns the minutes that await the caller. */
+  public List<MinutesView.Waiting> waiting(TenantUser who) {
+    return queries
+        .read(
+            who,
+            request ->
+                request.tx().minutes().assignedTo(request.partnership(), who.person()).stream()
+                    .map(row -> waiting(request, row))
+                    .toList())
+        .orElse(List.of());
+  }
+
+  private static MinutesView.Waiting waiting(RequestContext request, MeetingRow row) {
+    return new MinutesView.Waiting(
+        row.body(),
+        request.bodyName(row.body()),
+        row.meeting(),
+        row.starts(),
+        new MinutesViewBuilder(request, row.body(), row.meeting()).status().waiting().isEmpty());
+  }
+
+  /** Edits, sends, confirms or returns the minutes. */
+  public Outcome<MinutesView> execute(
+      TenantUser who,
+      String body,
+      String meeting,
+      Command.OnMinutes command,
+      CommandOptions terms) {
+    return runner.write(
+        who,
+        command,
+        terms,
+        Optional.of(body + "/" + meeting),
+        change -> {
+          new MinutesCommandHandler(change, body, meeting).execute(command);
+          return new CommandRunner.Written<>(
+              new MinutesViewBuilder(change.request(), body, meeting)
+                  .of(Optional.empty())
+                  .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("minutes"))),
+              meeting);
+        },
+        where ->
+            view(who, body, where, Optional.empty())
+                .<Outcome<MinutesView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("minutes")));
+  }
+}

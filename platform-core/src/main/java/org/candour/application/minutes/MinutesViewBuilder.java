@@ -1,0 +1,248 @@
+package org.candour.application.minutes;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.minutes.MinutesView.State;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.Ids;
+import org.candour.application.store.ReadKind;
+import org.candour.application.store.minutes.MinutesTextRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.meetings.MeetingRecorders;
+import org.candour.engine.meetings.MinutesConfirmers;
+import org.candour.engine.meetings.MinutesStatus;
+import org.candour.engine.meetings.MinutesStatus.ChairResponse;
+import org.candour.engine.meetings.MinutesStatus.Submission;
+import org.candour.engine.validation.Authority;
+
+/** Builds the {@link MinutesView} for a user. */
+record MinutesViewBuilder(RequestContext request, String body, String meeting) {
+
+  /**
+   * Returns the minutes to those who administer the body's meetings and to the scrutineer.
+   * Unconfirmed minutes are visible only to the business unit and the person who confirms them.
+   *
+   * @param version the version; if empty, the newest available to the caller
+   */
+  Optional<MinutesView> of(Optional<Integer> version) {
+    Authority now =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    return request.caller().scrutinises() || MeetingRecorders.includes(request.person(), body, now)
+        ? MinutesGenerator.of(request, body, meeting, Optional.empty())
+            .flatMap(today -> of(today, status(), version))
+        : Optional.empty();
+  }
+
+  MinutesStatus status() {
+    PartnershipData.Journal journal =
+        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    return MinutesStatus.in(meeting, journal.entries());
+  }
+
+  private Optional<MinutesView> of(
+      MinutesGenerator today, MinutesStatus minutes, Optional<Integer> version) {
+    List<Submission> confirmed = minutes.confirmed();
+    int next = confirmed.size() + 1;
+    boolean begun = !request.now().isBefore(today.meeting().startsAt().start());
+    Optional<Submission> submission =
+        minutes.waiting().filter(sent -> sent.chair().equals(request.person()));
+    boolean opensNext = submission.isPresent() || (request.caller().runs() && begun);
+    boolean comes =
+        confirmed.isEmpty()
+            || !minutes.last().map(Submission::isConfirmed).orElse(false)
+            || !texts().isEmpty();
+    int wanted = version.orElse(opensNext && comes ? next : confirmed.size());
+    if (version.isPresent() && (wanted < 1 || wanted > next || (wanted == next && !opensNext))) {
+      return Optional.empty();
+    }
+    if (wanted == 0) {
+      return Optional.of(
+          view(today, 0, 0, State.NONE, Optional.empty(), Optional.empty(), List.of()));
+    }
+    if (wanted < next) {
+      Submission sent = confirmed.get(wanted - 1);
+      return Optional.of(asSent(today, wanted, next - 1, State.CONFIRMED, sent));
+    }
+    return Optional.of(
+        submission
+            .map(sent -> asSent(today, wanted, next - 1, State.SENT, sent))
+            .orElseGet(() -> draft(today, wanted, minutes)));
+  }
+
+  /** Returns the minutes as sent to the chair, with any later corrections to the journal. */
+  private MinutesView asSent(
+      MinutesGenerator today, int version, int confirmed, State state, Submission sent) {
+    Map<String, MinutesGenerator.Part> now =
+        today.parts().stream().collect(Collectors.toMap(MinutesGenerator.Part::id, part -> part));
+    List<MinutesPart> parts =
+        MinutesGenerator.of(request, body, meeting, Optional.of(sent.at()))
+            .map(MinutesGenerator::parts)
+            .orElse(List.of())
+            .stream()
+            .map(part -> asSent(part, Optional.ofNullable(now.get(part.id())), sent))
+            .toList();
+    return view(today, version, confirmed, state, Optional.of(sent), Optional.empty(), parts);
+  }
+
+  private static MinutesPart asSent(
+      MinutesGenerator.Part part, Optional<MinutesGenerator.Part> now, Submission sent) {
+    Value text = sent.texts().getOrDefault(part.id(), new Value.Text("")).open();
+    return new MinutesPart(
+        part.id(),
+        part.title(),
+        part.says(),
+        now.map(MinutesGenerator.Part::says)
+            .filter(says -> !part.id().equals(MinutesGenerator.NEXT) && !says.equals(part.says()))
+            .orElse(List.of()),
+        text.words(),
+        "",
+        text instanceof Value.Text && !text.words().isEmpty());
+  }
+
+  private MinutesView draft(MinutesGenerator today, int version, MinutesStatus minutes) {
+    Map<String, MinutesTextRow> rows = texts();
+    Map<String, String> before = lastSentTexts(minutes);
+    List<MinutesPart> parts =
+        today.parts().stream()
+            .map(
+                part -> {
+                  Optional<MinutesTextRow> row = Optional.ofNullable(rows.get(part.id()));
+                  return new MinutesPart(
+                      part.id(),
+                      part.title(),
+                      part.says(),
+                      List.of(),
+                      row.map(minutesTextRow -> minutesTextRow.content().utf8())
+                          .orElse(before.getOrDefault(part.id(), "")),
+                      row.map(minutesTextRow -> today.name(minutesTextRow.person())).orElse(""),
+                      row.isEmpty() && before.containsKey(part.id()));
+                })
+            .toList();
+    Optional<Submission> waiting = minutes.waiting();
+    return view(
+        today,
+        version,
+        version - 1,
+        waiting.isPresent() ? State.SENT : State.DRAFT,
+        waiting,
+        minutes
+            .last()
+            .flatMap(Submission::answer)
+            .filter(chairResponse -> !chairResponse.confirmed()),
+        parts);
+  }
+
+  Map<String, MinutesTextRow> texts() {
+    return request.tx().minutes().of(request.partnership(), body, meeting).stream()
+        .collect(Collectors.toMap(MinutesTextRow::part, row -> row));
+  }
+
+  /** Returns the notes as last sent, without those erased since. */
+  static Map<String, String> lastSentTexts(MinutesStatus minutes) {
+    Map<String, String> before = new HashMap<>();
+    minutes
+        .last()
+        .map(Submission::texts)
+        .orElse(Map.of())
+        .forEach(
+            (part, value) -> {
+              if (value.open() instanceof Value.Text text) {
+                before.put(part, text.text());
+              }
+            });
+    return before;
+  }
+
+  private MinutesView view(
+      MinutesGenerator today,
+      int version,
+      int confirmed,
+      State state,
+      Optional<Submission> sent,
+      Optional<ChairResponse> back,
+      List<MinutesPart> parts) {
+    boolean writes =
+        version > confirmed
+            && request.caller().runs()
+            && !request.caller().closed()
+            && !awaitsCaller(sent, state);
+    return new MinutesView(
+        request.caller(),
+        body,
+        today.meeting().bodyName(),
+        meeting,
+        today.meeting().startsAt(),
+        version,
+        confirmed,
+        state,
+        sent.map(submission -> sending(submission, today)),
+        back.map(answer -> comment(answer, today)).orElse(""),
+        parts,
+        version == 0 ? 0 : leftOut(today, parts.stream().map(MinutesPart::id).toList()),
+        writes,
+        awaitsCaller(sent, state),
+        writes ? chairs(today) : List.of());
+  }
+
+  /** A comment can be about any case on the agenda, so reading it needs access to all of them. */
+  private String comment(ChairResponse answer, MinutesGenerator today) {
+    if (answer.reason().isEmpty()) {
+      return "The chair’s comment has been erased.";
+    }
+    return leftOut(today, today.parts().stream().map(MinutesGenerator.Part::id).toList()) == 0
+        ? answer.reason()
+        : "You cannot see the chair’s comment because it may be about a case that you cannot see.";
+  }
+
+  private boolean awaitsCaller(Optional<Submission> sent, State state) {
+    return state == State.SENT
+        && sent.filter(submission -> submission.chair().equals(request.person())).isPresent();
+  }
+
+  private static int leftOut(MinutesGenerator today, List<String> parts) {
+    return (int)
+        today.meeting().items().stream().filter(item -> !parts.contains(item.item())).count();
+  }
+
+  private static MinutesView.Sending sending(Submission sent, MinutesGenerator today) {
+    Optional<ChairResponse> confirmed = sent.answer().filter(ChairResponse::confirmed);
+    return new MinutesView.Sending(
+        sent.place(),
+        sent.at(),
+        today.name(sent.chair()),
+        confirmed.map(ChairResponse::at),
+        confirmed.map(ChairResponse::hash).orElse(""));
+  }
+
+  private List<MinutesView.Person> chairs(MinutesGenerator today) {
+    return chairs(today, request.now()).stream()
+        .map(person -> new MinutesView.Person(person.value(), today.name(person)))
+        .toList();
+  }
+
+  static List<PersonId> chairs(MinutesGenerator today, Instant now) {
+    return new MinutesConfirmers(today.bodyFile(), today.meeting()).at(now);
+  }
+
+  /** Returns the view and logs an access for each case shown. */
+  Optional<MinutesView> viewAndLog(Optional<Integer> version) {
+    Optional<MinutesView> view = of(version);
+    view.ifPresent(
+        minutesView ->
+            MinutesGenerator.of(request, body, meeting, Optional.empty()).stream()
+                .flatMap(today -> today.meeting().items().stream())
+                .filter(item -> minutesView.part(item.item()).isPresent())
+                .map(item -> item.caseId())
+                .distinct()
+                .forEach(
+                    id -> request.accessLog().logAccess(request.caller(), ReadKind.MEETING, id)));
+    return view;
+  }
+}

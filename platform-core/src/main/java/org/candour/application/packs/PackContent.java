@@ -1,0 +1,238 @@
+package org.candour.application.packs;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.FileView;
+import org.candour.application.meetings.MeetingFiles;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.MeetingViewLoader;
+import org.candour.application.request.Caller;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Ids;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.body.AgendaItem;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.proof.ByteString;
+
+/**
+ * Everything a user may read today of a meeting or review, as it was known at an instant.
+ *
+ * @param subject the subject id of the case or body
+ * @param title the pack's title
+ * @param about the details shown on the cover
+ */
+record PackContent(
+    Caller caller,
+    Optional<CaseView> inCase,
+    Optional<MeetingView> atMeeting,
+    String subject,
+    String title,
+    List<Passage> about,
+    List<PackedPart> parts) {
+  private static final String AGENDA = "agenda";
+
+  /** Assembles the content, or returns empty if the caller has no access. */
+  static Optional<PackContent> of(RequestContext request, PackTarget of, Instant made) {
+    return of instanceof PackTarget.OfMeeting ofMeeting
+        ? new MeetingViewLoader(request)
+            .of(ofMeeting.body(), ofMeeting.meeting())
+            .map(view -> ofMeeting(request, ofMeeting, view, made))
+        : request
+            .open(((PackTarget.OfReview) of).reference())
+            .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+            .flatMap(view -> ofReview(request, view, ((PackTarget.OfReview) of).review(), made));
+  }
+
+  /** Returns the subject id under which the packs are stored, or empty if there is no such case. */
+  static Optional<String> subject(RequestContext request, PackTarget of) {
+    return of instanceof PackTarget.OfMeeting ofMeeting
+        ? Optional.of(Ids.ofBody(ofMeeting.body()))
+        : request.data().caseOf(((PackTarget.OfReview) of).reference()).map(CaseRow::id);
+  }
+
+  private static Optional<PackContent> ofReview(
+      RequestContext request, CaseView view, String review, Instant made) {
+    return view.assessment().reviews().stream()
+        .filter(reviewStatus -> reviewStatus.review().equals(review) && view.reads(review))
+        .findFirst()
+        .map(
+            reviewStatus ->
+                new PackContent(
+                    request.caller(),
+                    Optional.of(view),
+                    Optional.empty(),
+                    view.id(),
+                    reviewStatus.type().name() + ": " + named(view.title(), view.reference()),
+                    about(view, reviewStatus),
+                    parts(request, view, reviewStatus, "", made)));
+  }
+
+  private static String named(String title, String reference) {
+    return title.contains(reference) ? title : title + ", " + reference;
+  }
+
+  private static List<Passage> about(CaseView view, ReviewStatus review) {
+    List<Passage> about = new ArrayList<>();
+    about.add(new Passage.Answer("Case", view.reference()));
+    about.add(new Passage.Answer("Referral received", review.opened().words()));
+    view.meetings().stream()
+        .filter(meeting -> meeting.review().equals(review.review()))
+        .map(meeting -> meeting.bodyName() + ", " + meeting.startsAt().words())
+        .distinct()
+        .forEach(meeting -> about.add(new Passage.Answer("Meeting", meeting)));
+    return about;
+  }
+
+  private static List<PackedPart> parts(
+      RequestContext request, CaseView view, ReviewStatus review, String heading, Instant made) {
+    return view.toDeclare().isEmpty()
+        ? new ReviewPartsBuilder(PackReviewSnapshot.of(view, review, heading, made))
+            .all(filesInOrder(request, view.id(), view.history()))
+        : List.of();
+  }
+
+  /** Returns the files in the order attached, so that page 1 of a scan precedes page 2. */
+  private static List<FileView> filesInOrder(
+      RequestContext request, String subject, List<JournalEntry> journal) {
+    return AttachmentService.files(request, subject, journal).stream()
+        .sorted(Comparator.comparingLong(FileView::place))
+        .toList();
+  }
+
+  private static PackContent ofMeeting(
+      RequestContext request, PackTarget.OfMeeting of, MeetingView view, Instant made) {
+    List<PackedPart> parts = new ArrayList<>();
+    agenda(view).ifPresent(parts::add);
+    parts.addAll(files(request, of, made));
+    Set<String> seen = new LinkedHashSet<>();
+    for (ItemStanding item : view.standing().items()) {
+      if (seen.add(item.caseId() + "/" + item.review())) {
+        parts.addAll(item(request, view, item, made));
+      }
+    }
+    return new PackContent(
+        request.caller(),
+        Optional.empty(),
+        Optional.of(view),
+        Ids.ofBody(of.body()),
+        view.standing().bodyName() + ", " + view.standing().startsAt().words(),
+        List.of(),
+        parts);
+  }
+
+  private static List<PackedPart> item(
+      RequestContext request, MeetingView meeting, ItemStanding item, Instant made) {
+    return Optional.ofNullable(meeting.cases().get(item.caseId()))
+        .filter(MeetingView.CaseLabel::opens)
+        .flatMap(label -> request.open(label.reference()))
+        .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+        .flatMap(
+            view ->
+                view.assessment()
+                    .review(item.review())
+                    .map(
+                        review ->
+                            parts(
+                                request,
+                                view,
+                                review,
+                                named(view.title(), view.reference()),
+                                made)))
+        .orElse(List.of());
+  }
+
+  /** Builds the agenda: the framework's items, then the cases. */
+  private static Optional<PackedPart> agenda(MeetingView view) {
+    List<Passage> passages = new ArrayList<>();
+    List<String> own = view.agenda().stream().map(AgendaItem::words).toList();
+    if (!own.isEmpty()) {
+      passages.add(new Passage.Answer("At this meeting", String.join("\n", own)));
+    }
+    List<List<String>> cases =
+        view.standing().items().stream()
+            .flatMap(item -> Stream.ofNullable(view.cases().get(item.caseId())))
+            .map(label -> List.of(named(label.title(), label.reference()), label.stepName()))
+            .toList();
+    if (!cases.isEmpty()) {
+      passages.add(new Passage.Table("Cases", List.of("Case", "What is to be decided"), cases));
+    }
+    String items =
+        view.standing().items().stream().map(ItemStanding::item).collect(Collectors.joining(","));
+    return passages.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new PackedPart(
+                AGENDA, "", "", "Agenda", "", items, passages, Optional.<FileView>empty()));
+  }
+
+  private static List<PackedPart> files(
+      RequestContext request, PackTarget.OfMeeting of, Instant made) {
+    MeetingFiles files = new MeetingFiles(request);
+    return files
+        .open(of.body(), of.meeting())
+        .map(
+            open ->
+                filesInOrder(
+                    request, Ids.ofBody(of.body()), files.entries(of.body(), of.meeting())))
+        .orElse(List.of())
+        .stream()
+        .filter(file -> file.state() == FileView.State.OPENS && !file.attached().isAfter(made))
+        .map(
+            file ->
+                new PackedPart(
+                    "file/" + file.id(),
+                    "",
+                    "",
+                    file.name(),
+                    "Attached " + LondonTime.format(file.attached()),
+                    "",
+                    List.of(),
+                    Optional.of(file)))
+        .toList();
+  }
+
+  Map<String, PackedPart> byKey() {
+    return parts.stream()
+        .collect(
+            Collectors.toMap(
+                PackedPart::key, Function.identity(), (packedPart, same) -> packedPart));
+  }
+
+  /**
+   * Returns an audience key, shared by exactly those users who may read the same content of the
+   * pack.
+   */
+  String audienceKey(PackLayout laid) {
+    Map<String, PackedPart> visibleParts = byKey();
+    return ByteString.of(
+            laid.slots().stream()
+                .map(PackLayout.Slot::key)
+                .map(
+                    key ->
+                        key
+                            + Optional.ofNullable(visibleParts.get(key))
+                                .map(part -> "=" + part.variant())
+                                .orElse("-"))
+                .collect(Collectors.joining("\n"))
+                .getBytes(StandardCharsets.UTF_8))
+        .sha256()
+        .hex();
+  }
+}

@@ -1,0 +1,316 @@
+package org.candour.application.packs;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.files.StoredFileService;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.Ids;
+import org.candour.application.store.ReadKind;
+import org.candour.application.store.Store;
+import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.application.store.packs.PackCopyRow;
+import org.candour.application.store.packs.PackRow;
+import org.candour.domain.rule.Reason;
+import org.candour.proof.ByteString;
+
+/**
+ * Creates, displays and downloads the packs of meetings and reviews, and stores readers' private
+ * notes on them.
+ */
+@ApplicationScoped
+public class PackService {
+  /** The maximum length of a note, in characters. */
+  public static final int MAX_NOTE_LENGTH = 10_000;
+
+  private final QueryRunner queries;
+  private final StoredFileService files;
+  private final PackWorkTrigger errands;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected PackService() {
+    this.queries = null;
+    this.files = null;
+    this.errands = null;
+  }
+
+  @Inject
+  public PackService(
+      Store store,
+      ReferenceDataCache policies,
+      InstantSource clock,
+      FileStorageConfig vault,
+      PackWorkTrigger errands) {
+    this.queries = new QueryRunner(store, policies, clock);
+    this.files = new StoredFileService(store, vault);
+    this.errands = errands;
+  }
+
+  /** Lists the packs of a meeting or review. Empty if the caller has no access. */
+  public Optional<PackListView> list(TenantUser who, PackTarget of) {
+    return withContent(who, of, (request, all) -> Optional.of(list(request, of, all)));
+  }
+
+  private static PackListView list(RequestContext request, PackTarget of, PackContent all) {
+    List<PackRow> rows = rows(request, of, all);
+    boolean makes = mayCreate(request);
+    all.inCase()
+        .ifPresent(
+            caseView ->
+                request.accessLog().logAccess(request.caller(), ReadKind.CASE, caseView.id()));
+    return new PackListView(
+        request.caller(),
+        of,
+        all.inCase(),
+        all.atMeeting(),
+        all.title(),
+        rows.stream().map(row -> line(request, row)).toList(),
+        makes ? newParts(all, rows).size() : 0,
+        makes);
+  }
+
+  private static PackListView.Line line(RequestContext request, PackRow row) {
+    Optional<PackLayout> laid = row.laid().map(PackLayout::read);
+    return new PackListView.Line(
+        row.number(),
+        row.made(),
+        PackViewBuilder.creatorName(request, row),
+        laid.map(PackLayout::pages).orElse(0),
+        laid.map(packLayout -> packLayout.slots().size()).orElse(0));
+  }
+
+  private static boolean mayCreate(RequestContext request) {
+    return request.caller().runs() && !request.caller().closed();
+  }
+
+  private static List<PackRow> rows(RequestContext request, PackTarget of, PackContent all) {
+    return request.tx().packs().of(request.partnership(), all.subject(), of.about());
+  }
+
+  /** Returns the parts that are not yet in any of the given packs. */
+  static List<PackedPart> newParts(PackContent all, List<PackRow> packs) {
+    Set<String> known = new HashSet<>();
+    packs.stream()
+        .flatMap(row -> row.laid().stream())
+        .forEach(laid -> PackLayout.read(laid).slots().forEach(slot -> known.add(slot.key())));
+    return all.parts().stream().filter(part -> !known.contains(part.key())).toList();
+  }
+
+  /**
+   * Starts a full pack, or a supplement with what has been added since the last one. It is
+   * generated in the background.
+   */
+  public Outcome<PackListView> make(TenantUser who, PackTarget of) {
+    Optional<Outcome<PackListView>> outcome =
+        withContent(who, of, (request, all) -> startPack(request, of, all));
+    errands.trigger(who.partnership());
+    return outcome.orElseGet(() -> new Outcome.NotFound<>("pack"));
+  }
+
+  private static Optional<Outcome<PackListView>> startPack(
+      RequestContext request, PackTarget of, PackContent all) {
+    List<PackRow> before = rows(request, of, all);
+    if (!mayCreate(request)) {
+      return refused(
+          "The business unit puts packs together.", "Ask it to make one, or to add what is new.");
+    }
+    Optional<PackRow> unfinished = before.stream().filter(row -> row.laid().isEmpty()).findFirst();
+    Optional<String> excess = PackLimits.excess(newParts(all, before));
+    if (unfinished.isEmpty() && excess.isPresent()) {
+      return refused(
+          "The pack is too large to create. " + excess.get(),
+          of instanceof PackTarget.OfMeeting
+              ? "Create a pack for each review instead, or move a case to another meeting."
+              : "Read the returns in the case, or ask the agencies to send shorter ones.");
+    }
+    if (unfinished.isPresent()) { // retry the unfinished pack
+      requestPdf(request, unfinished.get(), "");
+    } else if (newParts(all, before).isEmpty()) {
+      return refused(
+          "Nothing has come since the last pack was made.", "Wait until something is answered.");
+    } else {
+      PackRow row =
+          new PackRow(
+              Ids.next(request.now()),
+              all.subject(),
+              of.about(),
+              before.size() + 1,
+              request.person(),
+              request.now(),
+              Optional.empty());
+      request.tx().packs().begin(request.partnership(), row);
+      requestPdf(request, row, "");
+    }
+    return Optional.of(new Outcome.Done<>(list(request, of, all)));
+  }
+
+  private static Optional<Outcome<PackListView>> refused(String says, String remedy) {
+    return Optional.of(
+        new Outcome.Refused<>(List.of(Reason.integrity("pack", says).withRemedy(remedy))));
+  }
+
+  private static void requestPdf(RequestContext request, PackRow row, String readers) {
+    request
+        .tx()
+        .packs()
+        .requestCopy(
+            request.partnership(),
+            PackCopyRow.asked(row.id(), readers, request.person(), request.now()));
+  }
+
+  /** Returns a pack as the user may read it, and logs the access in each of its cases. */
+  public Optional<PackView> view(TenantUser who, PackTarget of, int number) {
+    return withPack(who, of, number, PackViewBuilder::viewAndLog);
+  }
+
+  /**
+   * Requests the PDF of what the user may read, unless it already exists. This also counts as an
+   * access.
+   */
+  public Optional<PackView> requestPdf(TenantUser who, PackTarget of, int number) {
+    Optional<PackView> asked =
+        withPack(
+            who,
+            of,
+            number,
+            views -> {
+              requestPdf(views.request(), views.row(), views.audienceKey());
+              return views.viewAndLog();
+            });
+    errands.trigger(who.partnership());
+    return asked;
+  }
+
+  /** A pack's PDF that the user may read. */
+  public record OpenedPack(PackView view, ContentWriter content) {}
+
+  /** Writes a file's content. */
+  @FunctionalInterface
+  public interface ContentWriter {
+    /**
+     * Writes the whole file.
+     *
+     * @throws IOException if it fails its integrity check; the partial output is then not a valid
+     *     file
+     */
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  /**
+   * Opens the PDF of what the user may read, and logs the access. Empty until it has been
+   * generated.
+   */
+  public Optional<OpenedPack> open(TenantUser who, PackTarget of, int number) {
+    return withPack(
+            who,
+            of,
+            number,
+            views -> views.file().map(file -> new OpenedPack(views.viewAndLog(), write(who, file))))
+        .flatMap(opened -> opened);
+  }
+
+  private ContentWriter write(TenantUser who, String file) {
+    return out -> files.writeTo(who.partnership(), file, out);
+  }
+
+  /**
+   * Saves the user's private note on a part. An empty note deletes the existing one.
+   *
+   * @return empty if the user may not see the part
+   */
+  public Optional<PackView> note(
+      TenantUser who, PackTarget of, int number, String key, String text) {
+    return withPack(who, of, number, views -> noted(views, key, text)).flatMap(noted -> noted);
+  }
+
+  private static Optional<PackView> noted(PackViewBuilder views, String key, String text) {
+    RequestContext request = views.request();
+    return views.all().parts().stream()
+        .filter(part -> part.key().equals(key) && !part.caseId().isEmpty())
+        .filter(part -> !request.caller().closed())
+        .findFirst()
+        .map(
+            part -> {
+              request
+                  .tx()
+                  .ownNotes()
+                  .put(
+                      request.partnership(),
+                      new OwnNoteRow(
+                          part.caseId(),
+                          request.person(),
+                          PackViewBuilder.noteKey(part),
+                          request.now(),
+                          ByteString.utf8(text.strip())));
+              return views.viewAndLog();
+            });
+  }
+
+  /** A query on an existing pack. */
+  @FunctionalInterface
+  private interface PackQuery<T> {
+    T in(PackViewBuilder views);
+  }
+
+  private <T> Optional<T> withPack(TenantUser who, PackTarget of, int number, PackQuery<T> wanted) {
+    return query(
+        who,
+        of,
+        request ->
+            PackContent.subject(request, of)
+                .map(subject -> request.tx().packs().of(request.partnership(), subject, of.about()))
+                .filter(rows -> number > 0 && number <= rows.size())
+                .flatMap(rows -> views(request, of, rows, number))
+                .map(wanted::in));
+  }
+
+  private static Optional<PackViewBuilder> views(
+      RequestContext request, PackTarget of, List<PackRow> rows, int number) {
+    PackRow row = rows.get(number - 1);
+    return PackContent.of(request, of, row.made())
+        .filter(all -> all.inCase().isPresent() || !all.parts().isEmpty())
+        .map(all -> new PackViewBuilder(request, of, all, row, rows.size()));
+  }
+
+  /** A query on all the content that the user may read. */
+  @FunctionalInterface
+  private interface ContentQuery<T> {
+    Optional<T> in(RequestContext request, PackContent all);
+  }
+
+  private <T> Optional<T> withContent(TenantUser who, PackTarget of, ContentQuery<T> wanted) {
+    return query(
+        who,
+        of,
+        request ->
+            PackContent.of(request, of, request.now()).flatMap(all -> wanted.in(request, all)));
+  }
+
+  /**
+   * Runs a query without logging access, because the query itself logs it for each case it shows.
+   */
+  private <T> Optional<T> query(
+      TenantUser who, PackTarget of, Function<RequestContext, Optional<T>> wanted) {
+    return of instanceof PackTarget.OfReview ofReview
+        ? queries.ofCase(
+            who,
+            ReadKind.PAPER,
+            ofReview.reference(),
+            (request, opened) -> wanted.apply(request),
+            (request, row, shown) -> {})
+        : queries.find(who, ReadKind.MEETING, wanted);
+  }
+}

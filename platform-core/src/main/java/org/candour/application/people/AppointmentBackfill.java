@@ -1,0 +1,94 @@
+package org.candour.application.people;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.journal.AppointmentRowMapper;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.Ids;
+import org.candour.application.store.PersonRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Appointed;
+import org.candour.domain.journal.JournalEvent.PersonNamed;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Backfills the journal from appointment rows that predate it, so that every appointment has an
+ * entry. The entries are not validated, because they record existing facts.
+ */
+record AppointmentBackfill(PartnershipJournal work) {
+  private static final Verdict AS_FOUND =
+      new Verdict(
+          true,
+          List.of(
+              new EntryFlag(
+                  EntryFlag.Kind.NOTE,
+                  Optional.empty(),
+                  "Taken over from before this journal was kept.")),
+          Map.of());
+
+  /** Writes the entries. Returns false if a journal already exists or there is nothing to write. */
+  boolean run() {
+    List<AppointmentRow> rows = work.tx().appointments().all(work.p());
+    PartnershipData.Journal journal = work.journal();
+    Optional<Framework> framework = work.data().history().on(LondonTime.dayOf(work.now()));
+    if (!journal.entries().isEmpty() || rows.isEmpty() || framework.isEmpty()) {
+      return false;
+    }
+    List<JournalEntry> entries = new ArrayList<>();
+    for (PersonRow person : work.tx().appointments().people(work.p())) {
+      add(
+          entries,
+          framework.get(),
+          new PersonNamed(
+              person.person(), Map.of(PersonNamed.NAME, new Value.Text(person.name()))));
+    }
+    rows.forEach(row -> add(entries, framework.get(), appointed(row)));
+    new JournalWriter(work.p(), work.tx(), work.now())
+        .append(Ids.ofPartnership(work.p()), entries, journal.head(), framework.get());
+    return true;
+  }
+
+  private static JournalEvent appointed(AppointmentRow row) {
+    return new Appointed(
+        row.id(),
+        row.person(),
+        row.agency(),
+        AppointmentRowMapper.appointment(row).holding(),
+        row.from(),
+        row.until(),
+        Map.of());
+  }
+
+  private void add(List<JournalEntry> entries, Framework framework, JournalEvent event) {
+    Instant now = work.now();
+    EntryMetadata stamp =
+        new EntryMetadata(
+            new AtInstant(now),
+            now,
+            InitialAppointmentService.OPERATOR,
+            EntryBasis.ACT,
+            framework.version(),
+            work.data().calendar().version());
+    entries.add(
+        new JournalEntry(
+            JournalSubject.ofPartnership(work.p().value()),
+            entries.size() + 1L,
+            stamp,
+            event,
+            AS_FOUND));
+  }
+}

@@ -1,0 +1,143 @@
+package org.candour.application.people;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.Store;
+import org.candour.domain.body.Actor;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.Engine;
+import org.candour.engine.people.Roster;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Proposal;
+
+/**
+ * Appoints a partnership's initial business unit from the service configuration. These people then
+ * appoint everyone else.
+ *
+ * <p>The appointments are ordinary entries, made by the operator. The configuration has no effect
+ * while the partnership has a business unit, and never reappoints a person who has held a role
+ * there.
+ */
+@ApplicationScoped
+public class InitialAppointmentService {
+  /**
+   * The actor recorded for the initial appointments. No user can sign in with an id that contains
+   * spaces.
+   */
+  public static final Actor OPERATOR =
+      new Actor(new PersonId("operator of the service"), "Operator of the service");
+
+  private final CommandRunner runner;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected InitialAppointmentService() {
+    this.runner = null;
+  }
+
+  @Inject
+  public InitialAppointmentService(Store store, ReferenceDataCache policies, InstantSource clock) {
+    this.runner = new CommandRunner(store, policies, clock);
+  }
+
+  /** A person and their initial appointment. */
+  public record First(String name, Command.Appoint holds) {}
+
+  /**
+   * Appoints the people atomically. Returns false if the partnership has a business unit or all of
+   * them have held a role there before.
+   *
+   * @throws IllegalStateException with every reason, if the framework excludes one of them
+   */
+  public boolean appoint(PartnershipId partnership, List<First> people) {
+    return appoint(partnership, people, tx -> true);
+  }
+
+  /**
+   * Appoints the people and runs an additional action in the same transaction. If the action
+   * returns false, no one is appointed.
+   */
+  public boolean appoint(
+      PartnershipId partnership, List<First> people, Predicate<Store.Tx> together) {
+    try {
+      return runner.found(
+          partnership,
+          (data, tx, now) -> {
+            boolean appointed = appoint(new PartnershipJournal(partnership, tx, data, now), people);
+            if (appointed && !together.test(tx)) {
+              throw new RollbackException(new Outcome.NotFound<>("appointment"));
+            }
+            return appointed;
+          });
+    } catch (RollbackException undone) {
+      throw new IllegalStateException(
+          partnership + ": the first people cannot be appointed. " + reasons(undone.outcome()),
+          undone);
+    }
+  }
+
+  /**
+   * Backfills the journal from appointment rows that predate it. Returns false if there was nothing
+   * to write or it has already been done.
+   */
+  public boolean backfillJournal(PartnershipId partnership) {
+    return runner.found(
+        partnership,
+        (data, tx, now) ->
+            new AppointmentBackfill(new PartnershipJournal(partnership, tx, data, now)).run());
+  }
+
+  private static String reasons(Outcome<?> outcome) {
+    return outcome instanceof Outcome.Refused<?> refused
+        ? refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" "))
+        : "";
+  }
+
+  private static boolean appoint(PartnershipJournal work, List<First> people) {
+    PartnershipData.Journal journal = work.journal();
+    Roster roster = Engine.roster(journal.entries(), Instant.MAX);
+    Authority authority = Authority.at(work.now(), work.data().history(), roster.appointments());
+    Framework framework =
+        authority
+            .framework()
+            .orElseThrow(() -> new IllegalStateException(work.p() + " has no framework in force"));
+    List<First> strangers =
+        people.stream().filter(first -> !roster.hasHeld(first.holds().person())).toList();
+    if (strangers.isEmpty() || !authority.businessUnitMembers().isEmpty()) {
+      return false;
+    }
+    List<JournalEvent> what = strangers.stream().flatMap(first -> events(work, first)).toList();
+    AtInstant now = new AtInstant(work.now());
+    work.append(
+        journal,
+        new Proposal(what, now, work.now(), OPERATOR, EntryBasis.ACT, Optional.empty()),
+        true,
+        framework);
+    return true;
+  }
+
+  private static Stream<JournalEvent> events(PartnershipJournal work, First first) {
+    return Stream.of(
+        work.named(new Command.NamePerson(first.holds().person(), first.name())),
+        work.appointed(first.holds()));
+  }
+}

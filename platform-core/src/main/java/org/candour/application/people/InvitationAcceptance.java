@@ -1,0 +1,234 @@
+package org.candour.application.people;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.crypto.Secret;
+import org.candour.application.mail.AccountRequestNotifier;
+import org.candour.application.mail.MailEnqueuer;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.Store;
+import org.candour.application.store.opening.PersonLinkRow;
+import org.candour.domain.body.Actor;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.InvitationAccepted;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.people.AccountRequest;
+import org.candour.engine.people.AccountRequest.Status;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.Roster;
+import org.candour.engine.validation.Proposal;
+
+/**
+ * How somebody comes in who was invited: by the link, and as whoever they are signed in as. From
+ * then on they hold what was appointed for them. An account that is not verified for the invited
+ * address only records a request, which the business unit confirms or declines.
+ */
+public record InvitationAcceptance(CommandRunner runner) {
+  /** The capacity recorded for a person accepting an invitation. */
+  private static final String INVITED = "Invited";
+
+  /** The status of an invitation link. */
+  public enum LinkStatus {
+    /** Valid and unused. */
+    OPEN,
+    /** The invitation was accepted, with this link or a newer one. */
+    USED,
+    /** Expired. */
+    ENDED,
+    /** Superseded by a newer link. */
+    REPLACED,
+    /** The invitation was withdrawn. */
+    WITHDRAWN,
+    /** The signed-in account has used it and is waiting for the business unit. */
+    WAITING,
+    /** The business unit declined the signed-in account. */
+    DECLINED
+  }
+
+  /**
+   * Whom a link is for.
+   *
+   * @param partnership what it is called
+   * @param name of the person
+   * @param account who came in by it
+   * @param needsConfirmation whether the signed-in account would have to wait for the business unit
+   */
+  public record Found(
+      PersonId invited,
+      LinkStatus standing,
+      String partnership,
+      String name,
+      Optional<PersonId> account,
+      boolean needsConfirmation) {}
+
+  /** Looks up a link. Empty if it does not exist or the partnership is closed. */
+  public Optional<Found> find(PartnershipId partnership, Secret secret) {
+    return runner.found(
+        partnership,
+        (data, tx, now) -> found(secret, new PartnershipJournal(partnership, tx, data, now)));
+  }
+
+  /** The same for a signed-in account, which may be waiting or have been declined. */
+  public Optional<Found> find(TenantUser who, AccountProfile profile, Secret secret) {
+    PartnershipId partnership = who.partnership();
+    return runner.found(
+        partnership,
+        (data, tx, now) ->
+            found(secret, new PartnershipJournal(partnership, tx, data, now), who, profile));
+  }
+
+  private static Optional<Found> found(Secret secret, PartnershipJournal own) {
+    return link(secret, own).map(link -> found(link, own, own.roster()));
+  }
+
+  private static Optional<Found> found(
+      Secret secret, PartnershipJournal own, TenantUser who, AccountProfile profile) {
+    return link(secret, own)
+        .map(
+            link -> {
+              Roster roster = own.roster();
+              return forAccount(found(link, own, roster), roster, who.person(), profile);
+            });
+  }
+
+  private static Optional<PersonLinkRow> link(Secret secret, PartnershipJournal own) {
+    return own.tx()
+        .provisioning()
+        .link(own.p(), secret.hash())
+        .filter(link -> !own.data().closed());
+  }
+
+  private static Found found(PersonLinkRow link, PartnershipJournal own, Roster roster) {
+    InvitedPerson invitedPerson = roster.invitation(link.person()).orElseThrow();
+    return new Found(
+        invitedPerson.person(),
+        status(link, invitedPerson, own.now()),
+        own.data().history().on(LondonTime.dayOf(own.now())).map(f -> f.name()).orElse(""),
+        Optional.ofNullable(roster.names().get(invitedPerson.person()))
+            .map(PartnershipJournal::displayName)
+            .orElse(""),
+        invitedPerson.account(),
+        false);
+  }
+
+  /**
+   * A waiting account whose address has since been verified need not wait any longer, and a
+   * declined account may try again with a newer link.
+   */
+  private static Found forAccount(
+      Found link, Roster roster, PersonId account, AccountProfile profile) {
+    boolean matches = profile.matches(roster.address(link.invited()));
+    boolean open = link.standing() == LinkStatus.OPEN;
+    boolean accepted = link.account().equals(Optional.of(account));
+    Optional<Status> request =
+        roster.accountRequest(link.invited(), account).map(AccountRequest::status);
+    LinkStatus standing = link.standing();
+    if (request.equals(Optional.of(Status.PENDING)) && !(open && matches)) {
+      standing = LinkStatus.WAITING;
+    } else if (request.equals(Optional.of(Status.DECLINED)) && !open && !accepted) {
+      standing = LinkStatus.DECLINED;
+    }
+    return new Found(
+        link.invited(), standing, link.partnership(), link.name(), link.account(), !matches);
+  }
+
+  private static LinkStatus status(PersonLinkRow link, InvitedPerson invitedPerson, Instant now) {
+    if (!invitedPerson.isPending()) {
+      return invitedPerson.account().isPresent() ? LinkStatus.USED : LinkStatus.WITHDRAWN;
+    }
+    if (link.place() != invitedPerson.place()) {
+      return LinkStatus.REPLACED;
+    }
+    return now.isBefore(invitedPerson.until()) ? LinkStatus.OPEN : LinkStatus.ENDED;
+  }
+
+  /**
+   * Accepts an invitation, or asks the business unit to confirm the account: the result is then
+   * {@link LinkStatus#WAITING}. Refusals are recorded, and the business unit is told if the link
+   * had been used before.
+   */
+  public Outcome<Found> acceptInvitation(TenantUser who, AccountProfile profile, Secret secret) {
+    Optional<Found> found = find(who, profile, secret);
+    if (found.isEmpty()) {
+      return new Outcome.NotFound<>("link");
+    }
+    Outcome<Found> outcome =
+        runner.runForNewUser(
+            who,
+            new Command.ComeIn(found.get().invited()),
+            (data, tx, now) ->
+                use(
+                    secret,
+                    new PartnershipJournal(who.partnership(), tx, data, now),
+                    who,
+                    profile));
+    if (found.get().standing() == LinkStatus.USED) {
+      runner.found(
+          who.partnership(), (data, tx, now) -> recordReuse(who.partnership(), secret, tx, now));
+    }
+    return outcome;
+  }
+
+  private static boolean recordReuse(
+      PartnershipId partnership, Secret secret, Store.Tx tx, Instant now) {
+    tx.provisioning().recordReuseAttempt(partnership, secret.hash(), now);
+    return true;
+  }
+
+  /** Reads the link again, so that the address is compared in the transaction that writes. */
+  private static Found use(
+      Secret secret, PartnershipJournal own, TenantUser who, AccountProfile profile) {
+    Found link =
+        found(secret, own, who, profile)
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("link")));
+    if (link.standing() == LinkStatus.REPLACED || link.standing() == LinkStatus.DECLINED) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(Reason.integrity("link", "A newer link was made since this one."))));
+    }
+    if (link.standing() == LinkStatus.WAITING) {
+      return link;
+    }
+    PersonId account = who.person();
+    if (!link.needsConfirmation()) {
+      append(own, new InvitationAccepted(link.invited(), account), account);
+      return link;
+    }
+    PartnershipData.Journal after = append(own, profile.request(link.invited(), account), account);
+    Roster roster = Engine.roster(after.entries(), Instant.MAX);
+    new AccountRequestNotifier(new MailEnqueuer(own.p(), own.tx(), own.data(), own.now()))
+        .requested(roster.accountRequest(link.invited(), account).orElseThrow());
+    return forAccount(link, roster, account, profile);
+  }
+
+  private static PartnershipData.Journal append(
+      PartnershipJournal own, JournalEvent event, PersonId person) {
+    PartnershipData.Journal journal = own.journal();
+    return own.append(
+        journal,
+        new Proposal(
+            List.of(event),
+            new AtInstant(own.now()),
+            own.now(),
+            new Actor(person, INVITED),
+            EntryBasis.ACT,
+            Optional.empty()),
+        false,
+        own.data()
+            .history()
+            .on(LondonTime.dayOf(own.now()))
+            .orElseThrow(() -> new IllegalStateException(own.p() + " has no framework in force")));
+  }
+}

@@ -1,0 +1,292 @@
+package org.candour.application.people;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.command.Command;
+import org.candour.application.journal.AppointmentRowMapper;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.journal.PersonalValueEraser;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.Ids;
+import org.candour.application.store.PersonRow;
+import org.candour.application.store.Store;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.AccountConfirmed;
+import org.candour.domain.journal.JournalEvent.AccountDeclined;
+import org.candour.domain.journal.JournalEvent.Appointed;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.journal.JournalEvent.InvitationAccepted;
+import org.candour.domain.journal.JournalEvent.InvitationWithdrawn;
+import org.candour.domain.journal.JournalEvent.PersonInvited;
+import org.candour.domain.journal.JournalEvent.PersonNamed;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.Engine;
+import org.candour.engine.people.AccountRequest;
+import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.people.ContactDetails;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.Roster;
+import org.candour.engine.people.WorkEmailValidator;
+import org.candour.engine.validation.Proposal;
+import org.candour.proof.ByteString;
+
+/**
+ * Appends to a partnership's own journal within a transaction, and updates the people and
+ * appointment projections.
+ */
+public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+  private static final String REASON = "reason";
+
+  /** The text shown in place of an erased name. */
+  static final String NAME_ERASED = "Name erased";
+
+  public static PartnershipJournal of(RequestContext request) {
+    return new PartnershipJournal(
+        request.partnership(), request.tx(), request.data(), request.now());
+  }
+
+  public PartnershipData.Journal journal() {
+    return data.journal(JournalSubject.ofPartnership(p.value()), Ids.ofPartnership(p));
+  }
+
+  Roster roster() {
+    return Engine.roster(journal().entries(), Instant.MAX);
+  }
+
+  /** Appends the events if the engine accepts them, and otherwise rolls back. */
+  public PartnershipData.Journal append(
+      PartnershipData.Journal journal, Proposal proposal, boolean founding, Framework framework) {
+    Proposal next = proposal.notBefore(journal.entries());
+    List<JournalEntry> entries =
+        CommandContext.requireAccepted(
+            Engine.validate(
+                data.peopleFile(JournalSubject.ofPartnership(p.value()), journal, founding), next));
+    ByteString head =
+        new JournalWriter(p, tx, now)
+            .append(Ids.ofPartnership(p), entries, journal.head(), framework);
+    List<JournalEntry> all = new ArrayList<>(journal.entries());
+    all.addAll(entries);
+    return projected(journal, new PartnershipData.Journal(all, head));
+  }
+
+  /**
+   * Erases the values if the engine accepts the proposal, and updates the projections from what
+   * remains.
+   */
+  public PartnershipData.Journal erase(
+      PartnershipData.Journal journal, Proposal proposal, Framework framework) {
+    append(journal, proposal, false, framework);
+    new PersonalValueEraser(p, tx)
+        .remove(Ids.ofPartnership(p), journal.entries(), proposal.what(), now);
+    return projected(journal, journal());
+  }
+
+  /** Updates the projections after an automatic erasure. */
+  public void reprojectAfterErasure(PartnershipData.Journal before) {
+    projected(before, journal());
+  }
+
+  private PartnershipData.Journal projected(
+      PartnershipData.Journal before, PartnershipData.Journal after) {
+    project(
+        Engine.roster(before.entries(), Instant.MAX), Engine.roster(after.entries(), Instant.MAX));
+    return after;
+  }
+
+  /**
+   * Updates the rows that lists and permission checks read. This is the only code that writes them.
+   */
+  private void project(Roster before, Roster after) {
+    after
+        .names()
+        .forEach(
+            (person, name) -> {
+              PersonRow row = row(after, person, name);
+              Value then = before.names().get(person);
+              if (then == null || !row.equals(row(before, person, then))) {
+                tx.appointments().upsertPerson(p, row);
+              }
+            });
+    // an appointment for a pending invitation is in no list and grants no permissions
+    after.held().stream()
+        .filter(held -> !held.awaitsAcceptance())
+        .forEach(
+            held ->
+                project(
+                    before.appointment(held.id()).filter(was -> !was.awaitsAcceptance()), held));
+  }
+
+  private void project(Optional<AppointmentStatus> was, AppointmentStatus held) {
+    if (was.isEmpty()) {
+      tx.appointments().appoint(p, AppointmentRowMapper.row(held));
+    } else if (!Objects.equals(
+        AppointmentRowMapper.row(was.get()), AppointmentRowMapper.row(held))) {
+      tx.appointments().change(p, AppointmentRowMapper.row(held));
+    }
+  }
+
+  private static PersonRow row(Roster roster, PersonId person, Value name) {
+    ContactDetails reach = roster.contactDetails(person);
+    return new PersonRow(
+        person, displayName(name), roster.address(person), reach.telephone(), reach.cover());
+  }
+
+  /**
+   * Returns the display name, or a placeholder if it was erased. The person and their appointments
+   * remain.
+   */
+  static String displayName(Value name) {
+    return name.open() instanceof Value.Text text ? text.text() : NAME_ERASED;
+  }
+
+  /** Returns the events for a command, which are appended together. */
+  List<JournalEvent> toEvents(Command.OnPeople command) {
+    if (command instanceof Command.ConfirmAccount confirm) {
+      return decision(
+          new AccountConfirmed(confirm.request()),
+          confirm.request(),
+          request -> new InvitationAccepted(request.invited(), request.account()));
+    }
+    if (command instanceof Command.DeclineAccount decline) {
+      return decision(
+          new AccountDeclined(decline.request()),
+          decline.request(),
+          request -> new PersonInvited(request.invited()));
+    }
+    return command instanceof Command.InvitePerson invitePerson
+        ? invited(invitePerson)
+        : List.of(toEvent(command));
+  }
+
+  /** A decision on an account and its effect. Without a pending request the engine refuses it. */
+  private List<JournalEvent> decision(
+      JournalEvent decision, long place, Function<AccountRequest, JournalEvent> effect) {
+    return roster()
+        .accountRequest(place)
+        .filter(AccountRequest::isPending)
+        .map(request -> List.of(decision, effect.apply(request)))
+        .orElse(List.of(decision));
+  }
+
+  /** Records the invitee under a provisional id, which is used until they accept. */
+  private List<JournalEvent> invited(Command.InvitePerson invitePerson) {
+    PersonId person = InvitedPerson.provisionalId(Ids.next(now));
+    List<JournalEvent> all = new ArrayList<>();
+    all.add(
+        named(
+            new Command.NamePerson(
+                person, invitePerson.name(), Optional.of(invitePerson.address()))));
+    all.add(new PersonInvited(person));
+    if (invitePerson.telephone().isPresent()) {
+      all.add(
+          contactDetailsEvent(
+              new Command.SayHowToReach(person, invitePerson.telephone(), Optional.empty())));
+    }
+    all.add(
+        appointed(
+            new Command.Appoint(
+                person,
+                invitePerson.agency(),
+                invitePerson.holding(),
+                invitePerson.from(),
+                invitePerson.until(),
+                invitePerson.answers())));
+    return all;
+  }
+
+  private static JournalEvent contactDetailsEvent(Command.SayHowToReach sayHowToReach) {
+    Map<String, Value> answers = new HashMap<>();
+    sayHowToReach
+        .telephone()
+        .map(String::strip)
+        .filter(number -> !number.isEmpty())
+        .ifPresent(number -> answers.put(HowToReach.TELEPHONE, new Value.Text(number)));
+    sayHowToReach
+        .cover()
+        .ifPresent(
+            cover -> {
+              answers.put(HowToReach.COVERED_BY, new Value.Text(cover.by().value()));
+              answers.put(HowToReach.COVERED_FROM, new Value.Moment(new OnDate(cover.from())));
+              answers.put(HowToReach.COVERED_UNTIL, new Value.Moment(new OnDate(cover.until())));
+            });
+    return new HowToReach(sayHowToReach.person(), answers);
+  }
+
+  private JournalEvent toEvent(Command.OnPeople command) {
+    if (command instanceof Command.NamePerson namePerson) {
+      return named(namePerson);
+    }
+    if (command instanceof Command.InviteAgain inviteAgain) {
+      return new PersonInvited(inviteAgain.person());
+    }
+    if (command instanceof Command.WithdrawInvitation withdrawInvitation) {
+      return new InvitationWithdrawn(withdrawInvitation.person());
+    }
+    if (command instanceof Command.SayHowToReach sayHowToReach) {
+      return contactDetailsEvent(sayHowToReach);
+    }
+    if (command instanceof Command.Appoint appoint) {
+      return appointed(appoint);
+    }
+    if (command instanceof Command.EndAppointment endAppointment) {
+      return new AppointmentEnded(
+          endAppointment.appointment(),
+          endAppointment.until().orElse(LondonTime.dayOf(now)),
+          endAppointment.until().isEmpty(),
+          endAppointment.because(),
+          endAppointment
+              .reason()
+              .<Map<String, Value>>map(r -> Map.of(REASON, new Value.Text(r)))
+              .orElse(Map.of()));
+    }
+    Command.WithdrawAppointment withdrawAppointment = (Command.WithdrawAppointment) command;
+    Map<String, Value> answers = new HashMap<>();
+    answers.put(Corrected.WITHDRAWN, new Value.YesNo(true));
+    if (!withdrawAppointment.reason().isBlank()) {
+      answers.put(REASON, new Value.Text(withdrawAppointment.reason()));
+    }
+    return new Corrected(withdrawAppointment.place(), Corrected.WITHDRAWN, answers);
+  }
+
+  JournalEvent named(Command.NamePerson namePerson) {
+    Map<String, Value> answers = new HashMap<>();
+    answers.put(PersonNamed.NAME, new Value.Text(namePerson.name()));
+    namePerson
+        .address()
+        .map(WorkEmailValidator::extract)
+        .ifPresent(
+            address ->
+                answers.put(
+                    PersonNamed.ADDRESS,
+                    address.isEmpty() ? new Value.NotKnown() : new Value.Text(address)));
+    return new PersonNamed(namePerson.person(), answers);
+  }
+
+  JournalEvent appointed(Command.Appoint appoint) {
+    return new Appointed(
+        Ids.next(now),
+        appoint.person(),
+        appoint.agency(),
+        appoint.holding(),
+        appoint.from(),
+        appoint.until(),
+        appoint.answers());
+  }
+}

@@ -1,0 +1,133 @@
+package org.candour.application.people;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.crypto.IssuedInvitationLink;
+import org.candour.application.journal.PersonalValueEraser;
+import org.candour.application.mail.AccountRequestNotifier;
+import org.candour.application.mail.InvitationLinkIssuer;
+import org.candour.application.mail.MailEnqueuer;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.opening.SandboxId;
+import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.Roster;
+
+/** Commands and queries on a partnership's people and appointments. */
+public record PeopleService(CommandRunner runner, QueryRunner queries) {
+  private static final Reason SANDBOX_INVITATION_REFUSED =
+      Reason.integrity("person", "Nobody is invited into a sandbox: its people are invented.")
+          .withRemedy("Invite them to the partnership itself.");
+
+  /**
+   * Returns the people and their appointments, with the seats on the given day or today. Empty if
+   * the user has no role in the partnership.
+   */
+  public Optional<PeopleView> view(TenantUser who, Optional<LocalDate> day) {
+    return queries.read(who, request -> new PeopleViewBuilder(request).on(day));
+  }
+
+  /** How many accounts are waiting for this user's decision; 0 outside the business unit. */
+  public int accountsToConfirm(TenantUser who) {
+    return queries
+        .read(
+            who,
+            request ->
+                request.caller().runs()
+                    ? PartnershipJournal.of(request).roster().pendingAccounts().size()
+                    : 0)
+        .orElse(0);
+  }
+
+  /** Executes a command on the partnership's people. */
+  public Outcome<PeopleView> execute(
+      TenantUser who, Command.OnPeople command, CommandOptions terms) {
+    return runner.write(
+        who,
+        command,
+        terms,
+        Optional.empty(),
+        change -> {
+          PartnershipJournal own = PartnershipJournal.of(change.request());
+          PeopleViewBuilder views = new PeopleViewBuilder(change.request());
+          PartnershipData.Journal journal = own.journal();
+          LocalDate today = LondonTime.dayOf(change.now());
+          if (change.isStale(command, journal.head())) {
+            throw new RollbackException(new Outcome.Changed<>(views.of(journal, today)));
+          }
+          PartnershipData.Journal after = apply(own, change, journal, command);
+          change.data().invalidateNames();
+          PeopleView view = views.of(after, today);
+          if (command instanceof Command.ConfirmAccount confirm) {
+            notifyConfirmed(change, view.roster(), confirm.request());
+          }
+          return new CommandRunner.Written<>(
+              deliverInvitation(change, view, command).map(view::withLink).orElse(view), "people");
+        },
+        where ->
+            view(who, Optional.empty())
+                .<Outcome<PeopleView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("partnership")));
+  }
+
+  private static PartnershipData.Journal apply(
+      PartnershipJournal own,
+      CommandContext change,
+      PartnershipData.Journal journal,
+      Command.OnPeople command) {
+    if (command instanceof Command.Erase erase) {
+      ValuesErased what = PersonalValueEraser.toEvent(erase, journal.entries());
+      return own.erase(journal, change.proposal(List.of(what)), change.caller().framework());
+    }
+    return own.append(
+        journal, change.proposal(own.toEvents(command)), false, change.caller().framework());
+  }
+
+  private static void notifyConfirmed(CommandContext change, Roster roster, long place) {
+    roster
+        .accountRequest(place)
+        .filter(request -> roster.address(request.account()).isPresent())
+        .ifPresent(new AccountRequestNotifier(MailEnqueuer.of(change.request()))::confirmed);
+  }
+
+  /** Emails the link to a new invitee, or returns it for the inviter to pass on. */
+  private static Optional<IssuedInvitationLink> deliverInvitation(
+      CommandContext change, PeopleView view, Command.OnPeople command) {
+    boolean handsOver =
+        (command instanceof Command.InvitePerson first && first.handOver())
+            || (command instanceof Command.InviteAgain again && again.handOver())
+            || (command instanceof Command.DeclineAccount decline && decline.handOver());
+    if (!(command instanceof Command.InvitePerson
+        || command instanceof Command.InviteAgain
+        || command instanceof Command.DeclineAccount)) {
+      return Optional.empty();
+    }
+    if (SandboxId.isSandbox(change.partnership())) {
+      throw new RollbackException(new Outcome.Refused<>(List.of(SANDBOX_INVITATION_REFUSED)));
+    }
+    InvitedPerson invitedPerson =
+        view.roster().invited().values().stream()
+            .max(Comparator.comparing(InvitedPerson::place))
+            .orElseThrow();
+    InvitationLinkIssuer links = new InvitationLinkIssuer(MailEnqueuer.of(change.request()));
+    if (handsOver) {
+      return Optional.of(
+          links.issue(
+              invitedPerson, view.names().getOrDefault(invitedPerson.person().value(), "")));
+    }
+    links.send(invitedPerson);
+    return Optional.empty();
+  }
+}

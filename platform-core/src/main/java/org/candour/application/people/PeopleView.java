@@ -1,0 +1,64 @@
+package org.candour.application.people;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.crypto.IssuedInvitationLink;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.Roster;
+import org.candour.engine.people.Vacancy;
+import org.candour.engine.people.VacantAgencyPost;
+
+/**
+ * A partnership's people and their appointments, for all dates.
+ *
+ * @param on the date for which seats and vacancies are shown, using the version in force on it
+ * @param now the instant that determines which appointments are current
+ * @param unheld the posts that every agency must fill and that some have not
+ * @param names display names by person id
+ * @param manages whether the viewer may add and appoint people
+ * @param audits whether the viewer may read the partnership's journal
+ * @param tried the people whose invitation link was tried again after they accepted it, and when
+ * @param link the link for a person just invited, if it is to be passed on manually
+ * @param tag the journal's version tag, for optimistic locking
+ */
+public record PeopleView(
+    Framework framework,
+    LocalDate on,
+    Instant now,
+    Roster roster,
+    List<Vacancy> vacancies,
+    List<VacantAgencyPost> unheld,
+    Map<String, String> names,
+    boolean manages,
+    boolean audits,
+    Map<PersonId, Instant> tried,
+    Optional<IssuedInvitationLink> link,
+    String tag) {
+  public PeopleView {
+    vacancies = List.copyOf(vacancies);
+    unheld = List.copyOf(unheld);
+    names = Map.copyOf(names);
+    tried = Map.copyOf(tried);
+  }
+
+  /** Returns a copy with an invitation link, which is shown only once. */
+  PeopleView withLink(IssuedInvitationLink made) {
+    return new PeopleView(
+        framework,
+        on,
+        now,
+        roster,
+        vacancies,
+        unheld,
+        names,
+        manages,
+        audits,
+        tried,
+        Optional.of(made),
+        tag);
+  }
+}

@@ -1,0 +1,93 @@
+package org.candour.application.people;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.people.Roster;
+
+/** Builds the {@link PeopleView} for a user. */
+public record PeopleViewBuilder(RequestContext request) {
+
+  /** Builds the view from a journal, with the seats on the given day. */
+  PeopleView of(PartnershipData.Journal journal, LocalDate day) {
+    Framework framework = request.data().history().on(day).orElse(request.caller().framework());
+    Roster roster = Engine.roster(journal.entries(), Instant.MAX);
+    Instant moment = latest(journal);
+    Appointments held = roster.appointments().at(moment);
+    return new PeopleView(
+        framework,
+        day,
+        moment,
+        roster,
+        Engine.vacancies(framework, held, day),
+        Engine.vacantPosts(framework, held, day),
+        names(roster),
+        manages(),
+        manages() || request.caller().scrutinises(),
+        manages() ? reusedLinks(roster) : Map.of(),
+        Optional.empty(),
+        JournalWriter.tag(journal.head()).hex());
+  }
+
+  /** Adds the names of invitees, who appear nowhere else. */
+  private Map<String, String> names(Roster roster) {
+    Map<String, String> all = new HashMap<>(request.data().names());
+    roster
+        .invited()
+        .keySet()
+        .forEach(
+            person ->
+                Optional.ofNullable(roster.names().get(person))
+                    .ifPresent(
+                        name -> all.put(person.value(), PartnershipJournal.displayName(name))));
+    return all;
+  }
+
+  private Map<PersonId, Instant> reusedLinks(Roster roster) {
+    Map<PersonId, Instant> all = new HashMap<>();
+    request
+        .tx()
+        .provisioning()
+        .reuseAttempts(request.partnership())
+        .forEach((invited, at) -> all.put(roster.resolve(invited), at));
+    return all;
+  }
+
+  /** Returns the current time, or the last entry's recorded time if clock skew makes that later. */
+  private Instant latest(PartnershipData.Journal journal) {
+    return journal.entries().stream()
+        .reduce((first, second) -> second)
+        .map(e -> e.stamp().recorded())
+        .filter(request.now()::isBefore)
+        .orElse(request.now());
+  }
+
+  public PeopleView on(Optional<LocalDate> day) {
+    return of(
+        PartnershipJournal.of(request).journal(), day.orElse(LondonTime.dayOf(request.now())));
+  }
+
+  private Set<String> posts() {
+    return request
+        .data()
+        .appointments()
+        .at(request.now())
+        .postsOf(request.person(), LondonTime.dayOf(request.now()));
+  }
+
+  private boolean manages() {
+    return request.caller().runs()
+        || request.caller().framework().appointing().stream().anyMatch(posts()::contains);
+  }
+}

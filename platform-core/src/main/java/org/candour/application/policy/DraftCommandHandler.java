@@ -1,0 +1,367 @@
+package org.candour.application.policy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.request.BundledUpdate;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.request.PolicyTextService.MergeConflict;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.Ids;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.application.store.policy.DraftRow.State;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.application.store.policy.RevisionRow;
+import org.candour.application.store.policy.RevisionRow.Kind;
+import org.candour.domain.rule.Reason;
+
+/**
+ * Handles draft commands.
+ *
+ * <p>Each save is merged section by section into the newest text, so two users can edit at once.
+ * The later writer is asked only if both changed the same section.
+ */
+record DraftCommandHandler(DraftQueries desk) {
+  private static final int MAX_LENGTH = 1_048_576;
+
+  /** How long a draft's revisions are retained after it is published. */
+  private static final Duration REVISION_RETENTION = Duration.ofDays(90);
+
+  DraftView execute(Command.OnPolicy command) {
+    if (!desk.request().caller().runs()) {
+      throw refused(
+          Reason.authority("The policy is changed by the business unit.")
+              .withRemedy("Tell the business unit what you would change."));
+    }
+    if (command instanceof Command.BeginDraft beginDraft) {
+      return begin(beginDraft);
+    }
+    if (command instanceof Command.BeginWithTemplate beginWithTemplate) {
+      return begin(beginWithTemplate);
+    }
+    if (command instanceof Command.BeginWithBundledVersion begin) {
+      return beginWithUpdate(begin.version());
+    }
+    if (command instanceof Command.ReviseDraft reviseDraft) {
+      return revise(reviseDraft);
+    }
+    if (command instanceof Command.UndoRevision undoRevision) {
+      return undo(undoRevision);
+    }
+    if (command instanceof Command.UndoUpTo undoUpTo) {
+      return undoUpTo(undoUpTo);
+    }
+    if (command instanceof Command.SetDraftAside setDraftAside) {
+      return changeState(State.ASIDE, requireOpenDraft(setDraftAside.draft()));
+    }
+    if (command instanceof Command.ThrowAwayDrafts throwAwayDrafts) {
+      return discard(throwAwayDrafts);
+    }
+    if (command instanceof Command.TakeUpDraft takeUpDraft) {
+      return resume(takeUpDraft);
+    }
+    if (command instanceof Command.UpdateDraftTo updateDraftTo) {
+      return rebase(
+          updateDraftTo.draft(), updateDraftTo.keeps(), Optional.of(updateDraftTo.version()));
+    }
+    Command.UpdateDraft updateDraft = (Command.UpdateDraft) command;
+    return rebase(updateDraft.draft(), updateDraft.keeps(), Optional.empty());
+  }
+
+  private DraftView begin(Command.BeginDraft beginDraft) {
+    int version = beginDraft.version().orElseGet(desk::inForce);
+    PolicyText from =
+        desk.published(version)
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity("version", "There is no version " + version + ".")
+                            .withRemedy("Choose one of the published versions.")));
+    int base = desk.madeFrom(version).orElseGet(() -> Math.max(version, desk.inForce()));
+    return begin(
+        beginDraft.text().map(own -> new PolicyText(own, "")).orElse(from),
+        base,
+        "Changes to version " + base);
+  }
+
+  private DraftView begin(Command.BeginWithTemplate beginWithTemplate) {
+    TemplateView template =
+        desk.templates().stream()
+            .filter(templateView -> templateView.id().equals(beginWithTemplate.template()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity("template", "There is no such template.")
+                            .withRemedy("Choose one of those that come with the service.")));
+    return begin(
+        template.policy(), desk.inForce(), "Begun with the template “" + template.name() + "”");
+  }
+
+  /** The update is the draft's second revision, so that the draft lists what it changed. */
+  private DraftView beginWithUpdate(int bundledVersion) {
+    Reason notOffered =
+        Reason.integrity(
+                "bundled", "Update " + bundledVersion + " is not on offer for your policy.")
+            .withRemedy("Check which update is available, if any.");
+    OutdatedPolicy outdated = OutdatedPolicy.of(desk).orElseThrow(() -> refused(notOffered));
+    BundledUpdate update =
+        desk.texts()
+            .bundledUpdate(desk.partnership(), outdated.bundledVersion(), outdated.policy());
+    if (update.version() != bundledVersion) {
+      throw refused(notOffered);
+    }
+    String title = "Update " + bundledVersion + " applied to version " + outdated.version();
+    DraftRow draft = begin(outdated.policy(), outdated.version(), title).draft();
+    return save(draft, Kind.CHANGED, 0, update.merged());
+  }
+
+  private DraftView begin(PolicyText text, int base, String title) {
+    requireNoOpenDraft();
+    checkSize(text);
+    DraftRow draft = new DraftRow(Ids.next(now()), title, base, State.OPEN, 1);
+    desk.store().purgeRevisions(desk.partnership(), now().minus(REVISION_RETENTION));
+    desk.store().begin(desk.partnership(), draft);
+    storeRevision(draft, Kind.BEGUN, 0, text, text);
+    return desk.view(draft);
+  }
+
+  /**
+   * Creates a draft from an externally maintained text. It is submitted immediately, so it is never
+   * open.
+   */
+  DraftRow createFromExternalText(int base, PolicyText text) {
+    checkSize(text);
+    PolicyText from = desk.published(base).orElseThrow();
+    DraftRow draft =
+        new DraftRow(Ids.next(now()), "Changes to version " + base, base, State.ASIDE, 1);
+    desk.store().begin(desk.partnership(), draft);
+    storeRevision(draft, Kind.BEGUN, 0, from, from);
+    return save(draft, Kind.CHANGED, 0, text).draft();
+  }
+
+  private void requireNoOpenDraft() {
+    desk.open()
+        .ifPresent(
+            open -> {
+              throw refused(
+                  Reason.integrity("draft", "A draft is being written already.")
+                      .withRemedy("Go on with it, or set it aside first."));
+            });
+  }
+
+  private DraftView revise(Command.ReviseDraft reviseDraft) {
+    DraftRow draft = requireOpenDraft(reviseDraft.draft());
+    PolicyText policyText = new PolicyText(reviseDraft.text(), reviseDraft.examples());
+    checkSize(policyText);
+    PolicyText seen =
+        desk.text(draft.id(), reviseDraft.seen())
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity("seen", "This draft has no such revision.")
+                            .withRemedy("Open the draft again and make your change there.")));
+    PolicyText newest = desk.newest(draft);
+    return save(
+        draft,
+        Kind.CHANGED,
+        0,
+        merge(draft, seen, newest, desk.renumberNewRules(seen, newest, policyText)));
+  }
+
+  private DraftView undo(Command.UndoRevision undoRevision) {
+    DraftRow draft = requireOpenDraft(undoRevision.draft());
+    Optional<PolicyText> after = desk.text(draft.id(), undoRevision.revision());
+    Optional<PolicyText> before = desk.text(draft.id(), undoRevision.revision() - 1);
+    if (after.isEmpty() || before.isEmpty()) {
+      throw refused(
+          Reason.integrity("revision", "There is no such change to undo.")
+              .withRemedy("Choose one of the changes of this draft."));
+    }
+    // a restored rule keeps its published number, unless another rule in the draft has taken it
+    PolicyText newest = desk.newest(draft);
+    PolicyText back =
+        desk.texts().renumber(after.get().text(), newest.text(), before.get(), List.of());
+    return save(
+        draft, Kind.UNDONE, undoRevision.revision(), merge(draft, after.get(), newest, back));
+  }
+
+  /**
+   * Also reverts later changes to the same sections, provided the user has seen the newest
+   * revision.
+   */
+  private DraftView undoUpTo(Command.UndoUpTo undoUpTo) {
+    try {
+      return undo(new Command.UndoRevision(undoUpTo.draft(), undoUpTo.revision()));
+    } catch (RollbackException asked) {
+      DraftRow draft = requireDraft(undoUpTo.draft());
+      Outcome<DraftView> outcome = asked.outcome();
+      if (outcome instanceof Outcome.Changed<DraftView> since
+          && draft.revision() == undoUpTo.upTo()) {
+        return save(draft, Kind.UNDONE, undoUpTo.revision(), since.now().policy());
+      }
+      throw asked;
+    }
+  }
+
+  /** Deletes the drafts and returns the view of the last one before deletion. */
+  private DraftView discard(Command.ThrowAwayDrafts throwAwayDrafts) {
+    List<DraftRow> drafts =
+        throwAwayDrafts.drafts().keySet().stream()
+            .sorted()
+            .flatMap(id -> desk.find(id).stream())
+            .toList();
+    if (drafts.isEmpty()) {
+      throw new RollbackException(new Outcome.NotFound<>("draft"));
+    }
+    if (drafts.stream().anyMatch(draftRow -> draftRow.state() != State.ASIDE)) {
+      throw refused(
+          Reason.integrity("draft", "Only a draft that was set aside can be thrown away.")
+              .withRemedy("Set it aside first. What was sent for approval stays."));
+    }
+    for (DraftRow draftRow : drafts) {
+      int seen = throwAwayDrafts.drafts().getOrDefault(draftRow.id(), 0);
+      if (seen != 0 && seen != draftRow.revision()) {
+        throw refused(
+            Reason.integrity("draft", "Somebody has written in a draft since you looked at it.")
+                .withRemedy("Look at what is in them now."));
+      }
+    }
+    DraftView last = desk.view(drafts.get(drafts.size() - 1));
+    drafts.forEach(draftRow -> desk.store().deleteDraft(desk.partnership(), draftRow.id()));
+    return last;
+  }
+
+  private DraftView resume(Command.TakeUpDraft takeUpDraft) {
+    DraftRow draft = requireDraft(takeUpDraft.draft());
+    if (draft.state() != State.ASIDE) {
+      throw refused(
+          Reason.integrity("draft", "This draft was not set aside.")
+              .withRemedy("Open the draft that is being written."));
+    }
+    requireNoOpenDraft();
+    return changeState(State.OPEN, draft);
+  }
+
+  /** Rebases onto the version that the caller was shown, or else onto the last published one. */
+  private DraftView rebase(String id, Optional<Boolean> keeps, Optional<Integer> shown) {
+    DraftRow draft = requireOpenDraft(id);
+    Optional<Integer> following = desk.nextRebaseTarget(draft);
+    int version = following.isEmpty() ? desk.base(draft) : shown.orElseGet(desk::last);
+    boolean seen = shown.isEmpty() || shown.equals(following);
+    if (!seen || draft.basedOn() == version) {
+      return desk.view(draft);
+    }
+    PolicyText old = desk.published(draft.basedOn()).orElseThrow();
+    PolicyText policyText = desk.published(version).orElseThrow();
+    PolicyText newest = desk.newest(draft);
+    PolicyText otherPolicyText =
+        desk.renumberNewRules(
+            old,
+            policyText,
+            new PolicyText(
+                desk.texts().withoutSubmissionFields(newest.text(), old.text()),
+                newest.examples()));
+    PolicyText text =
+        keeps.isEmpty()
+            ? merge(draft, old, policyText, otherPolicyText)
+            : keeps.get()
+                ? forceMerge(old, policyText, otherPolicyText)
+                : forceMerge(old, otherPolicyText, policyText);
+    DraftRow next = draft.rebasedOn(version);
+    desk.store().update(desk.partnership(), next);
+    return save(next, Kind.UPDATED, 0, text);
+  }
+
+  private PolicyText forceMerge(PolicyText base, PolicyText newest, PolicyText wins) {
+    return new PolicyText(
+        desk.texts().merge(base.text(), newest.text(), wins.text()).text(),
+        desk.texts().merge(base.examples(), newest.examples(), wins.examples()).text());
+  }
+
+  /** Performs a three-way merge. On a conflict, rolls back and reports both sides. */
+  private PolicyText merge(
+      DraftRow draft, PolicyText base, PolicyText newest, PolicyText policyText) {
+    PolicyTextService.Merged text =
+        desk.texts().merge(base.text(), newest.text(), policyText.text());
+    PolicyTextService.Merged examples =
+        desk.texts().merge(base.examples(), newest.examples(), policyText.examples());
+    PolicyText both = new PolicyText(text.text(), examples.text());
+    List<MergeConflict> clashes = new ArrayList<>(text.clashes());
+    clashes.addAll(examples.clashes());
+    if (!clashes.isEmpty()) {
+      throw new RollbackException(
+          new Outcome.Changed<>(desk.view(draft).withConflicts(both, clashes)));
+    }
+    return both;
+  }
+
+  /** Saves a new revision, unless the text is unchanged. */
+  private DraftView save(DraftRow draft, Kind kind, int undoes, PolicyText text) {
+    PolicyText newest = desk.newest(draft);
+    if (text.equals(newest)) {
+      return desk.view(draft);
+    }
+    DraftRow next = draft.nextRevision();
+    desk.store().update(desk.partnership(), next);
+    storeRevision(next, kind, undoes, newest, text);
+    return desk.view(next);
+  }
+
+  private void storeRevision(
+      DraftRow draft, Kind kind, int undoes, PolicyText before, PolicyText text) {
+    RevisionRow revision =
+        new RevisionRow(
+            draft.revision(),
+            desk.request().person(),
+            now(),
+            kind,
+            undoes,
+            desk.texts().changed(before.text(), text.text()));
+    desk.store().revise(desk.partnership(), draft.id(), revision, text);
+  }
+
+  private DraftView changeState(State state, DraftRow draft) {
+    DraftRow next = draft.withState(state);
+    desk.store().update(desk.partnership(), next);
+    return desk.view(next);
+  }
+
+  private DraftRow requireDraft(String id) {
+    return desk.find(id).orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("draft")));
+  }
+
+  /** Returns the draft with the given id, which must be open. */
+  private DraftRow requireOpenDraft(String id) {
+    DraftRow draft = requireDraft(id);
+    if (draft.state() != State.OPEN) {
+      throw refused(
+          Reason.integrity("draft", "This draft is not being written now.")
+              .withRemedy(
+                  draft.state() == State.ASIDE
+                      ? "Take it up again first."
+                      : "Open the draft that is being written, or begin one."));
+    }
+    return draft;
+  }
+
+  private static void checkSize(PolicyText text) {
+    if (text.text().length() > MAX_LENGTH || text.examples().length() > MAX_LENGTH) {
+      throw refused(
+          Reason.input("text", "A policy may have a million letters, and this has more.")
+              .withRemedy("Check that it is the right file."));
+    }
+  }
+
+  private Instant now() {
+    return desk.request().now();
+  }
+
+  private static RollbackException refused(Reason reason) {
+    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+  }
+}

@@ -1,0 +1,37 @@
+package org.candour.application.policy;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredFramework;
+import org.candour.application.store.policy.PolicyText;
+
+/**
+ * A partnership's latest version, where it derives from a bundled version that is not the newest.
+ * The latest may still be waiting for its day: an update based on the one in force would undo it.
+ *
+ * @param version the partnership's own number for it
+ * @param bundledVersion the bundled version that it derives from
+ */
+record OutdatedPolicy(int version, PolicyText policy, int bundledVersion) {
+  static Optional<OutdatedPolicy> of(DraftQueries desk) {
+    Store.Partnerships partnerships = desk.request().tx().partnerships();
+    Set<Integer> withdrawn = partnerships.withdrawn(desk.partnership());
+    List<StoredFramework> latestFirst =
+        partnerships.frameworks(desk.partnership()).stream()
+            .filter(stored -> !withdrawn.contains(stored.version()))
+            .sorted(Comparator.comparing(StoredFramework::inForceFrom).reversed())
+            .toList();
+    List<String> texts = latestFirst.stream().map(stored -> stored.text().utf8()).toList();
+    return desk.texts()
+        .outdatedBundledVersion(desk.partnership(), texts)
+        .map(
+            bundledVersion -> {
+              StoredFramework latest = latestFirst.get(0);
+              return new OutdatedPolicy(
+                  latest.version(), desk.withExamples(latest), bundledVersion);
+            });
+  }
+}

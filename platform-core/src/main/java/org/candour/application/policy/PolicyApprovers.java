@@ -1,0 +1,84 @@
+package org.candour.application.policy;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.policy.DraftRepository;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+
+/** Determines who may approve policy changes. */
+public record PolicyApprovers(RequestContext request) {
+
+  /**
+   * Returns whether the caller has an approving role. Does not check authorship, although authors
+   * may not approve their own changes.
+   */
+  boolean isApprover() {
+    Set<String> posts = request.caller().framework().approving();
+    return posts.isEmpty()
+        ? request.caller().runs()
+        : request
+            .data()
+            .appointments()
+            .at(request.now())
+            .postsOf(request.person(), LondonTime.dayOf(request.now()))
+            .stream()
+            .anyMatch(posts::contains);
+  }
+
+  /** Returns the approvers who are not among the given authors. */
+  List<PersonId> eligible(Set<PersonId> writers) {
+    Framework current = request.caller().framework();
+    Set<String> posts = current.approving().isEmpty() ? current.running() : current.approving();
+    LocalDate today = LondonTime.dayOf(request.now());
+    Appointments held = request.data().appointments().at(request.now());
+    return posts.stream()
+        .flatMap(post -> held.holdersOf(post, today).stream())
+        .distinct()
+        .filter(person -> !writers.contains(person))
+        .toList();
+  }
+
+  /** Returns the advice shown when no eligible approver remains under the version in force. */
+  public static String noApproverMessage(Framework current) {
+    List<String> posts = current.approving().stream().map(current.register()::postName).toList();
+    return posts.isEmpty()
+        ? "Nobody is left who can approve it: everybody of the business unit wrote in it. Appoint"
+            + " one more person to the business unit. They can approve it from then on. If you"
+            + " cannot, ask your scrutineer to see to it."
+        : "Nobody is left who can approve it: your policy leaves that to the "
+            + Sentence.or(posts)
+            + ", and nobody holds that post who did not write in it. Appoint somebody to it. They"
+            + " can approve it from then on.";
+  }
+
+  /** Returns the names of the eligible approvers. */
+  List<String> eligibleNames(Set<PersonId> writers) {
+    return eligible(writers).stream()
+        .map(person -> request.data().names().getOrDefault(person.value(), person.value()))
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the version that awaits the caller's approval. Its authors are not asked. */
+  public Optional<Integer> toApprove() {
+    DraftRepository drafts = request.tx().drafts();
+    return isApprover()
+        ? drafts.all(request.partnership()).stream()
+            .filter(draft -> draft.state() == DraftRow.State.SENT)
+            .filter(
+                draft ->
+                    drafts.revisions(request.partnership(), draft.id()).stream()
+                        .noneMatch(saved -> saved.by().equals(request.person())))
+            .findFirst()
+            .map(draft -> request.data().history().newest() + 1)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,196 @@
+package org.candour.application.policy;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.command.Command;
+import org.candour.application.store.StoredFramework;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.application.store.policy.RevisionRow;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Imports policy texts that users maintain in their own files.
+ *
+ * <p>The base text may be unknown, so it is inferred by similarity. Otherwise a stale file would
+ * silently revert other people's changes.
+ */
+record PolicyFileImporter(DraftQueries desk) {
+  private static final Pattern VERSION = Pattern.compile("(?m)^version:\\s*[\"']?([0-9]{1,6})\\b");
+
+  /**
+   * Merges a file into a draft. The file's base is one of the draft's revisions or a published
+   * version.
+   *
+   * @param made substitutes the file into a text; returns empty if the text has no place for it
+   */
+  PolicyImportResult merge(DraftRow draft, Function<PolicyText, Optional<PolicyText>> made) {
+    PolicyText newest = desk.newest(draft);
+    PolicyText alone = made.apply(newest).orElseThrow();
+    List<PolicyText> before =
+        before(draft, draft.revision() + 1)
+            .filter(policyText -> made.apply(policyText).isPresent())
+            .toList();
+    List<PolicyText> policyTexts =
+        before.stream().flatMap(policyText -> made.apply(policyText).stream()).toList();
+    int nearest =
+        alone.equals(newest)
+            ? before.size() - 1
+            : nearest(before, policyTexts, changedDocument(newest, alone));
+    return mergeWithBase(before.get(nearest), newest, policyTexts.get(nearest), alone);
+  }
+
+  private PolicyImportResult mergeWithBase(
+      PolicyText base, PolicyText newest, PolicyText policyText, PolicyText alone) {
+    return PolicyImportResult.of(
+        desk.texts(), base, newest, desk.renumberNewRules(base, newest, policyText), alone);
+  }
+
+  /**
+   * Merges a text that was pasted over the one shown in a form. Empty if it is based on the shown
+   * text, or on one that only the caller has changed since.
+   *
+   * @param shown the revision shown in the form
+   */
+  Optional<PolicyImportResult> mergeOverForm(
+      DraftRow draft, int shown, Function<PolicyText, Optional<PolicyText>> made) {
+    Optional<PolicyText> policyText = desk.text(draft.id(), shown);
+    if (policyText.isEmpty()) {
+      return Optional.empty();
+    }
+    PolicyText seen = policyText.get();
+    Optional<PolicyText> own =
+        made.apply(seen).filter(otherPolicyText -> !otherPolicyText.equals(seen));
+    if (own.isEmpty()) {
+      return Optional.empty();
+    }
+    List<PolicyText> bases = new ArrayList<>(List.of(seen));
+    int others = lastOfOthers(draft, shown);
+    if (others == 0) {
+      // users may revert their own changes
+      bases.add(
+          desk.text(draft.id(), 1)
+              .filter(otherPolicyText -> made.apply(otherPolicyText).isPresent())
+              .orElse(seen));
+    }
+    int free = bases.size();
+    before(draft, Math.max(1, others))
+        .filter(otherPolicyText -> made.apply(otherPolicyText).isPresent())
+        .filter(
+            otherPolicyText ->
+                bases.subList(0, free).stream()
+                    .noneMatch(
+                        currentPolicyText ->
+                            desk.texts().same(otherPolicyText.text(), currentPolicyText.text())))
+        .toList()
+        .forEach(bases::add);
+    List<PolicyText> policyTexts =
+        bases.stream().flatMap(otherPolicyText -> made.apply(otherPolicyText).stream()).toList();
+    int nearest = nearest(bases, policyTexts, changedDocument(seen, own.get()));
+    PolicyText newest = desk.newest(draft);
+    return nearest < free
+        ? Optional.empty()
+        : made.apply(newest)
+            .map(
+                alone ->
+                    mergeWithBase(bases.get(nearest), newest, policyTexts.get(nearest), alone));
+  }
+
+  /**
+   * Returns the last revision up to the given one that another user saved, or 0 if there is none.
+   */
+  private int lastOfOthers(DraftRow draft, int shown) {
+    return desk.store().revisions(desk.partnership(), draft.id()).stream()
+        .filter(
+            revisionRow ->
+                revisionRow.revision() <= shown && revisionRow.kind() != RevisionRow.Kind.BEGUN)
+        .filter(revisionRow -> !revisionRow.by().equals(desk.request().person()))
+        .mapToInt(RevisionRow::revision)
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns the texts of all versions and of the revisions before the given one. */
+  private Stream<PolicyText> before(DraftRow draft, int revision) {
+    return Stream.concat(
+        published().stream().map(desk::withExamples),
+        IntStream.range(1, revision)
+            .mapToObj(number -> desk.text(draft.id(), number))
+            .flatMap(Optional::stream));
+  }
+
+  /** Selects the document that changed: the policy text or its examples. */
+  private static Function<PolicyText, String> changedDocument(PolicyText was, PolicyText is) {
+    return was.text().equals(is.text()) ? PolicyText::examples : PolicyText::text;
+  }
+
+  private int nearest(
+      List<PolicyText> bases, List<PolicyText> made, Function<PolicyText, String> which) {
+    return desk.texts()
+        .nearest(bases.stream().map(which).toList(), made.stream().map(which).toList());
+  }
+
+  private List<StoredFramework> published() {
+    return desk.request().tx().partnerships().frameworks(desk.partnership());
+  }
+
+  /**
+   * Returns the version in force until the given date, which a proposal for that date therefore
+   * amends.
+   */
+  int before(LocalDate from) {
+    LocalDate today = LondonTime.dayOf(desk.request().now());
+    int version = VersionQueries.of(desk).before(from.isAfter(today) ? from : today.plusDays(1));
+    return version == 0 ? desk.inForce() : version;
+  }
+
+  /**
+   * Merges a proposed text into the version that precedes it.
+   *
+   * <p>Its base is the version whose number it carries, or else the most similar one. If those
+   * differ, the user must confirm the changes that the text lacks.
+   */
+  PolicyImportResult merge(Command.ProposeText proposeText) {
+    List<StoredFramework> all = published();
+    List<String> texts =
+        all.stream().map(storedFramework -> storedFramework.text().utf8()).toList();
+    StoredFramework like =
+        all.get(
+            desk.texts()
+                .nearest(texts, texts.stream().map(publishedText -> proposeText.text()).toList()));
+    StoredFramework named =
+        all.stream()
+            .filter(storedFramework -> storedFramework.version() == version(proposeText.text()))
+            .findFirst()
+            .orElse(like);
+    PolicyText base = desk.withExamples(named);
+    PolicyText newest = desk.published(before(proposeText.from())).orElseThrow();
+    PolicyText policyText =
+        new PolicyText(
+            desk.texts().withoutSubmissionFields(proposeText.text(), base.text()),
+            proposeText.examples().orElse(base.examples()));
+    PolicyImportResult text =
+        PolicyImportResult.of(
+            desk.texts(),
+            base,
+            newest,
+            desk.renumberNewRules(base, newest, policyText),
+            policyText);
+    return desk.texts().same(like.text().utf8(), base.text())
+        ? text
+        : text.lacking(
+            desk.texts().revertedChanges(like.text().utf8(), newest.text(), text.policy().text()));
+  }
+
+  private static int version(String text) {
+    Matcher matcher = VERSION.matcher(text);
+    return matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
+  }
+}

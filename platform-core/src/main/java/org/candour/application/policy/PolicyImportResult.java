@@ -1,0 +1,114 @@
+package org.candour.application.policy;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.request.PolicyTextService.MergeConflict;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.domain.rule.Reason;
+
+/**
+ * The result of merging a text from a user's file with the changes others have made since it was
+ * exported.
+ *
+ * @param policy the resulting text
+ * @param older whether others have changed anything since
+ * @param asks whether it would revert any of those changes, and so needs confirmation
+ * @param undoes the sentences that would be reverted, in their current and resulting forms
+ * @param clashes the sections changed by both sides, resolved in favour of the file
+ */
+public record PolicyImportResult(
+    PolicyText policy,
+    boolean older,
+    boolean asks,
+    List<ChangedSentence> undoes,
+    List<MergeConflict> clashes) {
+  /** The maximum number of reverted sentences reported. */
+  private static final int MAX_REASONS = 20;
+
+  public PolicyImportResult {
+    undoes = List.copyOf(undoes);
+    clashes = List.copyOf(clashes);
+  }
+
+  /**
+   * Merges the file into the newest text, section by section.
+   *
+   * @param base the text on which the file is based
+   * @param policyText the base with the file's changes
+   * @param alone the result of simply replacing the newest text with the file
+   */
+  static PolicyImportResult of(
+      PolicyTextService texts,
+      PolicyText base,
+      PolicyText newest,
+      PolicyText policyText,
+      PolicyText alone) {
+    if (same(texts, base, newest)) {
+      return new PolicyImportResult(alone, false, false, List.of(), List.of());
+    }
+    PolicyTextService.Merged text = texts.merge(base.text(), newest.text(), policyText.text());
+    PolicyTextService.Merged examples =
+        texts.merge(base.examples(), newest.examples(), policyText.examples());
+    PolicyText both = new PolicyText(text.text(), examples.text());
+    List<MergeConflict> clashes = new ArrayList<>(text.clashes());
+    clashes.addAll(examples.clashes());
+    if (clashes.isEmpty() && !same(texts, both, newest)) {
+      return new PolicyImportResult(both, true, false, List.of(), clashes);
+    }
+    // a conflict, or the file adds nothing: it is stale, or the user wants to revert to it
+    PolicyText after = clashes.isEmpty() ? alone : both;
+    return new PolicyImportResult(
+        after,
+        true,
+        true,
+        texts.revertedChanges(base.text(), newest.text(), after.text()),
+        clashes);
+  }
+
+  /** Returns a copy that also needs confirmation for reverting the given changes. */
+  PolicyImportResult lacking(List<ChangedSentence> changes) {
+    return changes.isEmpty() ? this : new PolicyImportResult(policy, true, true, changes, clashes);
+  }
+
+  /** Returns why confirmation is needed: one reason for each reverted change. */
+  List<Reason> reasons() {
+    List<String> says =
+        undoes.isEmpty()
+            ? List.of("A later version and this text changed the same part.")
+            : undoes.stream().map(PolicyImportResult::describe).toList();
+    return says.stream()
+        .limit(MAX_REASONS)
+        .map(
+            message ->
+                Reason.integrity("undoes", message)
+                    .withRemedy(
+                        "Take it into your text. If that was made from an earlier version, let its"
+                            + " “version” say which. Or say that you mean to undo it."))
+        .toList();
+  }
+
+  private static String describe(ChangedSentence changedSentence) {
+    return changedSentence.chapter()
+        + ": "
+        + (changedSentence.was().isEmpty()
+            ? "a later version took this out, and your text has it again: “"
+                + changedSentence.is()
+                + "”."
+            : changedSentence.is().isEmpty()
+                ? "a later version added this, and your text does not have it: “"
+                    + changedSentence.was()
+                    + "”."
+                : "a later version says “"
+                    + changedSentence.was()
+                    + "”, and your text “"
+                    + changedSentence.is()
+                    + "”.");
+  }
+
+  private static boolean same(PolicyTextService texts, PolicyText policyText, PolicyText other) {
+    return policyText.examples().equals(other.examples())
+        && texts.same(policyText.text(), other.text());
+  }
+}

@@ -1,0 +1,64 @@
+package org.candour.application.policy;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.BundledUpdate;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.application.store.policy.PolicyText;
+
+/**
+ * Offers a newer bundled version of a partnership's framework to those who may see drafts.
+ *
+ * <p>An upgrade never publishes a version: the policy is the partnership's own. The business unit
+ * takes the offer as a draft, which needs the same approval as any other.
+ */
+public record PolicyUpdateService(QueryRunner queries) {
+  /**
+   * What taking the newer bundled version would do.
+   *
+   * @param basedOn the partnership's version that the draft would change
+   * @param current the text of that version
+   */
+  public record Offer(
+      int basedOn, PolicyText current, BundledUpdate update, List<ChangedSentence> changes) {
+    public Offer {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /** Whether there is an offer. This compares texts without parsing them, so it is cheap. */
+  public boolean isAvailable(TenantUser who) {
+    return outdated(who).isPresent();
+  }
+
+  /** The offer with its differences, which are worked out outside the transaction. */
+  public Optional<Offer> offer(TenantUser who) {
+    PolicyTextService texts = queries.policies().texts();
+    return outdated(who)
+        .map(
+            outdated -> {
+              PolicyText current = outdated.policy();
+              BundledUpdate update =
+                  texts.bundledUpdate(who.partnership(), outdated.bundledVersion(), current);
+              return new Offer(
+                  outdated.version(),
+                  current,
+                  update,
+                  texts.changed(current.text(), update.merged().text()));
+            });
+  }
+
+  private Optional<OutdatedPolicy> outdated(TenantUser who) {
+    return queries
+        .read(
+            who,
+            request ->
+                Optional.of(DraftQueries.of(request, queries.policies()))
+                    .filter(DraftQueries::maySeeDrafts)
+                    .flatMap(OutdatedPolicy::of))
+        .flatMap(found -> found);
+  }
+}

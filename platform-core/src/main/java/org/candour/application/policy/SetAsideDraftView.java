@@ -1,0 +1,80 @@
+package org.candour.application.policy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.store.StoredFramework;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.application.store.policy.RevisionRow;
+
+/**
+ * A draft that was set aside, with the details needed to decide whether to keep it.
+ *
+ * @param by the name of its last author
+ * @param changes its changes, revision by revision
+ * @param left why it may be obsolete; empty if nothing suggests that
+ */
+public record SetAsideDraftView(
+    DraftRow draft, String by, Instant at, List<ChangedSentence> changes, String left) {
+  /** A draft completed within this time was written by an API client, not by hand. */
+  private static final Duration AUTOMATED_THRESHOLD = Duration.ofSeconds(2);
+
+  public SetAsideDraftView {
+    changes = List.copyOf(changes);
+  }
+
+  /** Returns a partnership's set-aside drafts, newest first. */
+  static List<SetAsideDraftView> all(DraftQueries desk) {
+    List<DraftRow> aside =
+        desk.all().stream().filter(draftRow -> draftRow.state() == DraftRow.State.ASIDE).toList();
+    List<StoredFramework> versions =
+        aside.isEmpty()
+            ? List.of()
+            : desk.request().tx().partnerships().frameworks(desk.partnership());
+    return aside.stream().map(draftRow -> of(desk, draftRow, versions)).toList();
+  }
+
+  private static SetAsideDraftView of(
+      DraftQueries desk, DraftRow draft, List<StoredFramework> versions) {
+    List<RevisionRow> saves = desk.store().revisions(desk.partnership(), draft.id());
+    RevisionRow last = saves.get(saves.size() - 1);
+    return new SetAsideDraftView(
+        draft,
+        desk.request().data().names().getOrDefault(last.by().value(), last.by().value()),
+        last.at(),
+        saves.stream().flatMap(revisionRow -> revisionRow.changes().stream()).toList(),
+        left(desk, draft, saves, versions));
+  }
+
+  private static String left(
+      DraftQueries desk, DraftRow draft, List<RevisionRow> saves, List<StoredFramework> versions) {
+    if (saves.size() == 1) {
+      return "Nobody wrote in it.";
+    }
+    Optional<Integer> same = identicalVersion(desk, desk.newest(draft), versions);
+    if (same.isPresent()) {
+      return "It says the same as version " + same.get() + ".";
+    }
+    Duration taken = Duration.between(saves.get(0).at(), saves.get(saves.size() - 1).at());
+    boolean sent =
+        saves.stream().anyMatch(revisionRow -> revisionRow.kind() == RevisionRow.Kind.SENT);
+    return taken.compareTo(AUTOMATED_THRESHOLD) <= 0 && !sent
+        ? "A program wrote it at once, and nobody has written in it since."
+        : "";
+  }
+
+  private static Optional<Integer> identicalVersion(
+      DraftQueries desk, PolicyText draft, List<StoredFramework> versions) {
+    return versions.stream()
+        .filter(storedFramework -> desk.texts().same(storedFramework.text().utf8(), draft.text()))
+        .filter(
+            storedFramework ->
+                desk.withExamples(storedFramework).examples().equals(draft.examples()))
+        .map(StoredFramework::version)
+        .max(Comparator.naturalOrder());
+  }
+}

@@ -1,0 +1,48 @@
+package org.candour.application.policy;
+
+import java.util.Optional;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.opening.ProvisioningRepository;
+import org.candour.proof.ByteString;
+
+/** Tracks the choices that a policy leaves to its partnership, for the business unit. */
+public record SetupTaskService(QueryRunner queries) {
+
+  /** Returns empty unless the caller is in the business unit. */
+  public Optional<SetupTaskState> of(TenantUser who) {
+    return queries.read(who, SetupTaskService::load).flatMap(left -> left);
+  }
+
+  private static Optional<SetupTaskState> load(RequestContext request) {
+    ProvisioningRepository openings = request.tx().provisioning();
+    return request.caller().runs()
+        ? Optional.of(
+            new SetupTaskState(
+                openings.template(request.partnership()).isPresent(),
+                openings.reviewedSentences(request.partnership())))
+        : Optional.empty();
+  }
+
+  /**
+   * Dismisses a setup task, leaving the policy as it is. Returns false if the caller lacks
+   * permission or the partnership is closed.
+   */
+  public boolean dismiss(TenantUser who, ByteString sentence) {
+    return queries
+        .read(
+            who,
+            request -> {
+              boolean may = request.caller().runs() && !request.caller().closed();
+              if (may) {
+                request
+                    .tx()
+                    .provisioning()
+                    .markReviewed(request.partnership(), sentence, request.person(), request.now());
+              }
+              return may;
+            })
+        .orElse(false);
+  }
+}

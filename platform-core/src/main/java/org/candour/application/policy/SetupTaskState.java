@@ -1,0 +1,21 @@
+package org.candour.application.policy;
+
+import java.util.Set;
+import org.candour.proof.ByteString;
+
+/**
+ * The state of a partnership's policy setup tasks.
+ *
+ * @param begun whether the partnership started from a template, which leaves choices to it
+ * @param asItIs the hashes of the sentences that have been reviewed and left unchanged
+ */
+public record SetupTaskState(boolean begun, Set<ByteString> asItIs) {
+  public SetupTaskState {
+    asItIs = Set.copyOf(asItIs);
+  }
+
+  /** Returns the hash that identifies a sentence. A reworded sentence has to be reviewed again. */
+  public static ByteString sentenceHash(String about, String says) {
+    return ByteString.utf8(about + "\n" + says).sha256();
+  }
+}

@@ -1,0 +1,12 @@
+package org.candour.application.policy;
+
+import org.candour.application.store.policy.PolicyText;
+
+/**
+ * A bundled template adapted to a partnership. Its name, region and date are filled in, so that a
+ * comparison shows only real policy differences.
+ *
+ * @param says one sentence on whom the template is for
+ * @param begun whether the partnership's policy was created from it
+ */
+public record TemplateView(String id, String name, String says, boolean begun, PolicyText policy) {}

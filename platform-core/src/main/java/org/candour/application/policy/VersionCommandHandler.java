@@ -1,0 +1,297 @@
+package org.candour.application.policy;
+
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.mail.MailEnqueuer;
+import org.candour.application.mail.PolicyNotifier;
+import org.candour.application.mail.PolicyNotifier.News;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.StoredFramework;
+import org.candour.application.store.opening.ProvisioningRepository;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.application.store.policy.DraftRow.State;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.application.store.policy.RevisionRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.PolicyReturned;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.people.EffectiveDateCheck;
+import org.candour.engine.people.ProposedVersion;
+import org.candour.proof.ByteString;
+
+/**
+ * Submits drafts for approval and publishes exactly the text that was approved. Each step is an
+ * entry in the partnership's journal, validated by the engine.
+ */
+record VersionCommandHandler(DraftQueries desk, CommandContext change) {
+
+  /** Executes the command and returns the number of the affected version. */
+  int execute(Command.OnVersion command) {
+    if (command instanceof Command.SendDraft sendDraft) {
+      return submit(sendDraft);
+    }
+    if (command instanceof Command.ProposeText proposeText) {
+      return propose(proposeText);
+    }
+    if (command instanceof Command.ApproveVersion approveVersion) {
+      return approve(approveVersion);
+    }
+    if (command instanceof Command.ReturnVersion returnVersion) {
+      write(
+          new PolicyReturned(
+              returnVersion.version(), returnVersion.text(), reason(returnVersion.reason())));
+      desk.sent()
+          .ifPresent(
+              draft -> {
+                reopen(draft);
+                notifyPeople(
+                    desk.writers(draft),
+                    News.RETURNED,
+                    returnVersion.version(),
+                    returnVersion.text());
+              });
+      return returnVersion.version();
+    }
+    if (command instanceof Command.ConfirmReading confirmReading) {
+      return confirmInterpretation(confirmReading);
+    }
+    return withdraw((Command.WithdrawVersion) command);
+  }
+
+  /**
+   * Withdraws a version and notifies the people involved in any version based on it, which still
+   * contains its changes.
+   */
+  private int withdraw(Command.WithdrawVersion withdrawVersion) {
+    write(
+        new JournalEvent.PolicyWithdrawn(
+            withdrawVersion.version(),
+            hash(withdrawVersion.version()),
+            reason(withdrawVersion.reason())));
+    desk.request()
+        .tx()
+        .partnerships()
+        .withdraw(desk.partnership(), withdrawVersion.version(), change.now());
+    VersionQueries.of(desk).all().stream()
+        .filter(
+            versionView ->
+                versionView.isAhead() && versionView.madeFrom() == withdrawVersion.version())
+        .forEach(
+            versionView ->
+                notifyPeople(
+                    versionView.people(),
+                    News.KEEPS,
+                    versionView.version(),
+                    Integer.toString(withdrawVersion.version())));
+    return withdrawVersion.version();
+  }
+
+  /** Records the confirmation once per interpretation. An earlier confirmation remains valid. */
+  private int confirmInterpretation(Command.ConfirmReading confirmReading) {
+    Framework current = change.caller().framework();
+    Optional<Rule> rule = Optional.ofNullable(current.rules().get(confirmReading.rule()));
+    String reading = rule.flatMap(Rule::assumed).orElse("");
+    ByteString sentence = SetupTaskState.sentenceHash(rule.map(Rule::says).orElse(""), reading);
+    ProvisioningRepository openings = desk.request().tx().provisioning();
+    if (!openings.reviewedSentences(desk.partnership()).contains(sentence)) {
+      write(new JournalEvent.ReadingConfirmed(confirmReading.rule(), reading));
+      openings.markReviewed(desk.partnership(), sentence, desk.request().person(), change.now());
+    }
+    return current.version();
+  }
+
+  private static Map<String, Value> reason(String reason) {
+    return reason.isBlank()
+        ? Map.of()
+        : Map.of(PolicyReturned.REASON, new Value.Text(reason.strip()));
+  }
+
+  private String hash(int version) {
+    return desk.request().tx().partnerships().frameworks(desk.partnership()).stream()
+        .filter(storedFramework -> storedFramework.version() == version)
+        .findFirst()
+        .map(storedFramework -> storedFramework.sha256().hex())
+        .orElse("");
+  }
+
+  private void write(JournalEvent event) {
+    PartnershipJournal own = PartnershipJournal.of(change.request());
+    own.append(own.journal(), change.proposal(List.of(event)), false, change.caller().framework());
+  }
+
+  /** Notifies the given people, except the user who acted. */
+  private void notifyPeople(
+      Collection<PersonId> people, News news, int version, String occurrence) {
+    new PolicyNotifier(MailEnqueuer.of(change.request()))
+        .enqueue(
+            people.stream().filter(person -> !person.equals(change.person())).toList(),
+            news,
+            version,
+            occurrence);
+  }
+
+  private int submit(Command.SendDraft sendDraft) {
+    DraftRow draft =
+        desk.find(sendDraft.draft())
+            .filter(draftRow -> draftRow.state() == State.OPEN)
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("draft")));
+    if (draft.revision() != sendDraft.seen()) {
+      throw refused(
+          Reason.integrity("seen", "The draft was changed while you looked at it.")
+              .withRemedy("Look at what has changed, and send it again."));
+    }
+    if (desk.changesNothing(draft)) {
+      throw refused(
+          Reason.integrity("draft", "This draft says the same as version " + desk.base(draft) + ".")
+              .withRemedy("Change a sentence of it first. If you need no change, set it aside."));
+    }
+    return submit(draft, sendDraft.from(), sendDraft.summary());
+  }
+
+  /** Creates and submits a draft from the text. A refusal rolls back the draft too. */
+  private int propose(Command.ProposeText proposeText) {
+    if (!desk.request().caller().runs()) {
+      throw refused(
+          Reason.authority("The policy is changed by the business unit.")
+              .withRemedy("Ask the business unit to do it."));
+    }
+    requireValid(proposeText.text());
+    PolicyFileImporter files = new PolicyFileImporter(desk);
+    PolicyImportResult older = files.merge(proposeText);
+    if (older.asks() && !proposeText.undoes()) {
+      // report a date clash first, or the other version's changes would be reported as reverted
+      List<Reason> taken =
+          EffectiveDateCheck.of(desk.request().data().history(), proposeText.from());
+      throw new RollbackException(new Outcome.Refused<>(taken.isEmpty() ? older.reasons() : taken));
+    }
+    DraftRow draft =
+        new DraftCommandHandler(desk)
+            .createFromExternalText(files.before(proposeText.from()), older.policy());
+    if (desk.changesNothing(draft)) {
+      throw refused(
+          Reason.integrity("text", "This text says the same as version " + draft.basedOn() + ".")
+              .withRemedy("Change a sentence of it first."));
+    }
+    return submit(draft, proposeText.from(), ownSummary(draft, proposeText.summary()));
+  }
+
+  /**
+   * Replaces a summary left over from an earlier version with a generated one, so that the approver
+   * is not misled.
+   */
+  private String ownSummary(DraftRow draft, String given) {
+    boolean old =
+        desk.request().data().history().versions().stream()
+            .anyMatch(earlier -> earlier.changes().strip().equals(given.strip()));
+    if (!old) {
+      return given;
+    }
+    String base = desk.published(desk.base(draft)).map(PolicyText::text).orElse("");
+    List<String> chapters =
+        desk.texts().changed(base, desk.newest(draft).text()).stream()
+            .map(sentence -> "“" + sentence.chapter() + "”")
+            .distinct()
+            .toList();
+    return chapters.isEmpty()
+        ? "No sentence is changed."
+        : "Changes in " + Sentence.and(chapters) + ".";
+  }
+
+  private int submit(DraftRow draft, LocalDate from, String summary) {
+    new EffectiveDateValidator(desk)
+        .validate(draft, from)
+        .ifPresent(
+            reason -> {
+              throw refused(reason);
+            });
+    int version = desk.request().data().history().newest() + 1;
+    PolicyText written = desk.newest(draft);
+    requireValid(written.text());
+    // a version published during drafting may have taken a new rule's number
+    PolicyText newest =
+        desk.published(desk.base(draft))
+            .map(base -> desk.renumberNewRules(base, written, written))
+            .orElse(written);
+    String text = desk.texts().released(newest.text(), version, from, summary.strip());
+    DraftRow next = draft.nextRevision().withState(State.SENT);
+    desk.store().update(desk.partnership(), next);
+    desk.store()
+        .revise(
+            desk.partnership(),
+            draft.id(),
+            new RevisionRow(
+                next.revision(),
+                desk.request().person(),
+                change.now(),
+                RevisionRow.Kind.SENT,
+                0,
+                List.of()),
+            new PolicyText(text, newest.examples()));
+    Set<PersonId> writers = desk.writers(draft);
+    String hash = ByteString.utf8(text).sha256().hex();
+    write(new JournalEvent.PolicySent(version, from, hash, writers));
+    notifyPeople(
+        new PolicyApprovers(desk.request()).eligible(writers), News.APPROVE, version, hash);
+    return version;
+  }
+
+  /** Rejects an invalid text, because its version number and date cannot be set. */
+  private void requireValid(String text) {
+    List<Reason> defects = desk.texts().defects(desk.partnership(), text);
+    if (!defects.isEmpty()) {
+      throw new RollbackException(new Outcome.Refused<>(defects));
+    }
+  }
+
+  private int approve(Command.ApproveVersion approveVersion) {
+    Optional<ProposedVersion> waiting =
+        Engine.proposedVersions(PartnershipJournal.of(change.request()).journal().entries())
+            .stream()
+            .filter(ProposedVersion::isPending)
+            .findFirst();
+    write(new JournalEvent.PolicyApproved(approveVersion.version(), approveVersion.text()));
+    LocalDate from = waiting.orElseThrow().sent().from();
+    DraftRow draft = desk.sent().orElseThrow();
+    PolicyText policy = desk.newest(draft);
+    ByteString text = ByteString.utf8(policy.text());
+    if (!text.sha256().hex().equals(approveVersion.text())) {
+      throw new IllegalStateException("the text that was sent is not the one in store");
+    }
+    desk.texts().framework(text); // check that it still parses, in case the service was upgraded
+    desk.request()
+        .tx()
+        .partnerships()
+        .publish(
+            desk.partnership(),
+            new StoredFramework(approveVersion.version(), from, text, text.sha256(), change.now()));
+    desk.store().saveExamples(desk.partnership(), approveVersion.version(), policy.examples());
+    desk.store().update(desk.partnership(), draft.withState(State.PUBLISHED));
+    return approveVersion.version();
+  }
+
+  /** Reopens a returned draft, or sets it aside if another draft has been opened since. */
+  private void reopen(DraftRow draft) {
+    desk.store()
+        .update(
+            desk.partnership(),
+            draft.withState(desk.open().isPresent() ? State.ASIDE : State.OPEN));
+  }
+
+  private static RollbackException refused(Reason reason) {
+    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+  }
+}

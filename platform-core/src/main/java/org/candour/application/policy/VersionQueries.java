@@ -1,0 +1,205 @@
+package org.candour.application.policy;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.application.policy.VersionView.Status;
+import org.candour.application.store.StoredFramework;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.PolicyApproved;
+import org.candour.domain.journal.JournalEvent.PolicyReturned;
+import org.candour.domain.journal.JournalEvent.PolicyWithdrawn;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.people.ProposedVersion;
+
+/** Queries on a partnership's published and pending policy versions within one request. */
+record VersionQueries(
+    DraftQueries desk,
+    List<StoredFramework> published,
+    List<JournalEntry> journal,
+    List<ProposedVersion> proposed,
+    Set<Integer> withdrawn) {
+
+  static VersionQueries of(DraftQueries desk) {
+    List<JournalEntry> journal = PartnershipJournal.of(desk.request()).journal().entries();
+    return new VersionQueries(
+        desk,
+        desk.request().tx().partnerships().frameworks(desk.partnership()),
+        journal,
+        Engine.proposedVersions(journal),
+        desk.request().tx().partnerships().withdrawn(desk.partnership()));
+  }
+
+  /**
+   * Returns all versions, newest first. Unpublished ones are included only for users who may see
+   * drafts.
+   */
+  List<VersionView> all() {
+    List<VersionView> all = new ArrayList<>();
+    published.forEach(storedFramework -> all.add(view(storedFramework)));
+    if (desk.maySeeDrafts()) {
+      proposed.stream()
+          .filter(proposedVersion -> !proposedVersion.approved())
+          .reduce((older, newer) -> newer)
+          .filter(
+              proposedVersion ->
+                  published.stream()
+                      .noneMatch(
+                          storedFramework -> proposedVersion.hasVersion(storedFramework.version())))
+          .ifPresent(proposedVersion -> all.add(view(proposedVersion)));
+    }
+    all.sort(Comparator.comparing(VersionView::version).reversed());
+    return List.copyOf(all);
+  }
+
+  Optional<VersionView> find(int version) {
+    return all().stream().filter(versionView -> versionView.version() == version).findFirst();
+  }
+
+  /** Builds the view of a version that was submitted but not published. */
+  private VersionView view(ProposedVersion proposedVersion) {
+    Optional<DraftRow> draft = proposedVersion.isPending() ? desk.sent() : Optional.empty();
+    PersonId person = desk.request().person();
+    boolean wrote =
+        proposedVersion.sent().writers().contains(person)
+            || proposedVersion.entry().stamp().by().person().equals(person);
+    boolean approves = proposedVersion.isPending() && desk.isApprover() && !wrote;
+    return new VersionView(
+        proposedVersion.sent().version(),
+        proposedVersion.isPending() ? Status.WAITS : Status.RETURNED,
+        proposedVersion.sent().from(),
+        draft.map(desk::newest),
+        // the version in force until then, not its original base, which may have been withdrawn
+        before(proposedVersion.sent().from()),
+        madeFrom(proposedVersion),
+        Optional.of(proposedVersion),
+        answers(proposedVersion.sent().version()),
+        desk.request().data().names(),
+        approves,
+        false,
+        approves
+            ? proposedVersion
+                .sharedIdentityWarning(person, Engine.roster(journal, desk.request().now()))
+                .stream()
+                .toList()
+            : List.of());
+  }
+
+  private VersionView view(StoredFramework stored) {
+    Status stands = status(stored);
+    PolicyText text = desk.withExamples(stored);
+    Optional<ProposedVersion> approved = approved(stored.version());
+    return new VersionView(
+        stored.version(),
+        stands,
+        stored.inForceFrom(),
+        Optional.of(text),
+        before(stored.inForceFrom()),
+        madeFrom(stored.version()),
+        approved,
+        answers(stored.version()),
+        desk.request().data().names(),
+        false,
+        stands == Status.SCHEDULED && desk.request().caller().runs(),
+        approved.stream()
+            .flatMap(proposedVersion -> proposedVersion.answer().stream())
+            .flatMap(answer -> answer.verdict().marks().stream())
+            .map(EntryFlag::says)
+            .toList());
+  }
+
+  /**
+   * Returns the approval, return and withdrawal entries for a version number. Returns are shown
+   * only to users who may see drafts.
+   */
+  private List<JournalEntry> answers(int version) {
+    return journal.stream()
+        .filter(
+            entry ->
+                (entry.what() instanceof PolicyApproved policyApproved
+                        && policyApproved.version() == version)
+                    || (entry.what() instanceof PolicyReturned back
+                        && back.version() == version
+                        && desk.maySeeDrafts())
+                    || (entry.what() instanceof PolicyWithdrawn policyWithdrawn
+                        && policyWithdrawn.version() == version))
+        .toList();
+  }
+
+  private Status status(StoredFramework stored) {
+    if (withdrawn.contains(stored.version())) {
+      return Status.WITHDRAWN;
+    }
+    if (stored.inForceFrom().isAfter(LondonTime.dayOf(desk.request().now()))) {
+      return Status.SCHEDULED;
+    }
+    return stored.version() == desk.inForce() ? Status.IN_FORCE : Status.REPLACED;
+  }
+
+  /** Returns the version in force on the day before the given one, or 0 if there is none. */
+  int before(LocalDate day) {
+    return desk.request()
+        .data()
+        .history()
+        .on(day.minusDays(1))
+        .map(framework -> framework.version())
+        .orElse(0);
+  }
+
+  private Optional<ProposedVersion> approved(int version) {
+    return proposed.stream()
+        .filter(
+            proposedVersion -> proposedVersion.approved() && proposedVersion.hasVersion(version))
+        .findFirst();
+  }
+
+  /**
+   * Returns the version that, at submission, was due to be in force until its effective date, or 0
+   * if there was none.
+   */
+  private int madeFrom(ProposedVersion proposedVersion) {
+    return published.stream()
+        .filter(storedFramework -> storedFramework.version() < proposedVersion.sent().version())
+        .filter(
+            storedFramework ->
+                storedFramework.inForceFrom().isBefore(proposedVersion.sent().from()))
+        .filter(
+            storedFramework ->
+                !withdrawnBefore(proposedVersion.entry().place(), storedFramework.version()))
+        .max(Comparator.comparing(StoredFramework::inForceFrom))
+        .map(StoredFramework::version)
+        .orElse(0);
+  }
+
+  private boolean withdrawnBefore(long place, int version) {
+    return journal.stream()
+        .filter(entry -> entry.place() < place)
+        .anyMatch(
+            entry ->
+                entry.what() instanceof PolicyWithdrawn policyWithdrawn
+                    && policyWithdrawn.version() == version);
+  }
+
+  /** Returns the version on which a published version was based. */
+  int madeFrom(int version) {
+    return approved(version).map(this::madeFrom).orElseGet(desk::inForce);
+  }
+
+  /** Returns the version itself or, if it was withdrawn, its nearest ancestor that was not. */
+  int nearestNotWithdrawn(int version) {
+    int standing = version;
+    while (withdrawn.contains(standing)) {
+      standing = madeFrom(standing);
+    }
+    return standing;
+  }
+}

@@ -1,0 +1,117 @@
+package org.candour.application.policy;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.ProposedVersion;
+import org.candour.proof.ByteString;
+
+/**
+ * A policy version, from its submission for approval onwards.
+ *
+ * @param from its actual or intended effective date
+ * @param policy its text and examples; empty if it was returned
+ * @param basedOn the version it amends, which is in force until its effective date; 0 for the first
+ * @param madeFrom the version that was due to precede it at submission, which may since have been
+ *     withdrawn; 0 if none
+ * @param proposed its submission and outcome; empty if it was bundled with the service
+ * @param answers the entries that returned, approved or withdrew it, in order; a returned number is
+ *     reused, so earlier entries may refer to a different text
+ * @param names display names by person id
+ * @param approves whether the viewer may approve it
+ * @param withdraws whether the viewer may withdraw it
+ * @param noted the notes recorded on approval or, until then, those that the viewer's approval
+ *     would record
+ */
+public record VersionView(
+    int version,
+    Status stands,
+    LocalDate from,
+    Optional<PolicyText> policy,
+    int basedOn,
+    int madeFrom,
+    Optional<ProposedVersion> proposed,
+    List<JournalEntry> answers,
+    Map<String, String> names,
+    boolean approves,
+    boolean withdraws,
+    List<String> noted) {
+
+  /** The status of a version. */
+  public enum Status {
+    WAITS("Waits for approval"),
+    RETURNED("Returned to be changed"),
+    SCHEDULED("Approved, not in force yet"),
+    IN_FORCE("In force"),
+    REPLACED("No longer in force"),
+    WITHDRAWN("Withdrawn");
+
+    private final String words;
+
+    Status(String words) {
+      this.words = words;
+    }
+
+    /** Returns whether the version is, was or will be in force. */
+    public boolean isPublished() {
+      return this == SCHEDULED || this == IN_FORCE || this == REPLACED;
+    }
+
+    public String label() {
+      return words;
+    }
+  }
+
+  public VersionView {
+    answers = List.copyOf(answers);
+    names = Map.copyOf(names);
+    noted = List.copyOf(noted);
+  }
+
+  /** Returns whether the version awaits approval or its effective date. */
+  public boolean isAhead() {
+    return stands == Status.WAITS || stands == Status.SCHEDULED;
+  }
+
+  /**
+   * Returns the SHA-256 of the text in hex, which an approval must quote. Empty if there is no
+   * text.
+   */
+  public String sha256() {
+    return policy.map(policyText -> ByteString.utf8(policyText.text()).sha256().hex()).orElse("");
+  }
+
+  /** Returns the authors and the submitter, who may not approve the version. */
+  public Set<PersonId> writers() {
+    return proposed
+        .map(
+            proposedVersion ->
+                Stream.concat(
+                        proposedVersion.sent().writers().stream(),
+                        Stream.of(proposedVersion.entry().stamp().by().person()))
+                    .collect(Collectors.toUnmodifiableSet()))
+        .orElse(Set.of());
+  }
+
+  /** Returns everyone who wrote, submitted or approved the version. */
+  public Set<PersonId> people() {
+    return Stream.concat(
+            writers().stream(),
+            proposed.stream()
+                .flatMap(proposedVersion -> proposedVersion.answer().stream())
+                .map(answer -> answer.stamp().by().person()))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Returns a person's display name. */
+  public String name(PersonId person) {
+    return names.getOrDefault(person.value(), person.value());
+  }
+}

@@ -1,0 +1,57 @@
+package org.candour.application.reminders;
+
+import java.util.Comparator;
+import org.candour.application.mail.MailEnqueuer;
+import org.candour.application.mail.MailKind;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.store.DueItem;
+import org.candour.domain.pathway.ReminderSchedule.Reminder;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.validation.Authority;
+
+/** Notifies the additional recipients named by the policy that another party's work is overdue. */
+record OverdueWorkNotifier(MailEnqueuer telling, DueReminderCalculator ladders) {
+  private static final String AGENCY = "agency:";
+
+  void notifyRecipients(DueItem item) {
+    ladders
+        .dueReminder(item)
+        .filter(turn -> turn.overdue() && !turn.tells().isEmpty())
+        .ifPresent(
+            turn -> {
+              PartnershipData.Loaded loaded =
+                  telling.data().caseFile(item.subject(), telling.now());
+              loaded
+                  .assessment()
+                  .review(item.row().review().orElse(ReviewType.OF_CASE))
+                  .ifPresent(review -> notifyRecipients(item, turn, loaded, review));
+            });
+  }
+
+  private void notifyRecipients(
+      DueItem item, Reminder turn, PartnershipData.Loaded loaded, ReviewStatus review) {
+    telling.enqueue(
+        turn.tells().stream()
+            .flatMap(
+                who ->
+                    Engine.recipients(loaded.caseFile(), loaded.assessment(), review, who).stream())
+            .filter(
+                person -> !turn.ofThatAgency() || representsOwningAgency(person, item.row().owes()))
+            .distinct()
+            .sorted(Comparator.comparing(PersonId::value))
+            .toList(),
+        MailKind.UNDONE,
+        item.subject(),
+        ReminderService.about(item.row()),
+        ReminderService.occurrence(item.row().occurrence(), turn));
+  }
+
+  private boolean representsOwningAgency(PersonId person, String owes) {
+    return owes.startsWith(AGENCY)
+        && Authority.at(telling.now(), telling.data().history(), telling.data().appointments())
+            .represents(person, owes.substring(AGENCY.length()));
+  }
+}

@@ -1,0 +1,269 @@
+package org.candour.application.reminders;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.actions.ActionAccessPolicy;
+import org.candour.application.command.TenantUser;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.mail.ActionNotifier;
+import org.candour.application.mail.MailEnqueuer;
+import org.candour.application.mail.MailKind;
+import org.candour.application.notes.NoteService;
+import org.candour.application.notes.PrivateTask;
+import org.candour.application.request.Caller;
+import org.candour.application.request.Clocks;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.DueFilter;
+import org.candour.application.store.DueItem;
+import org.candour.application.store.DueRow;
+import org.candour.application.store.Store;
+import org.candour.application.store.actions.ActionFilter;
+import org.candour.application.store.actions.ActionItem;
+import org.candour.application.worklist.WorkListQueries;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.pathway.ReminderSchedule.Reminder;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Sends reminders for the items on each user's work list, on the days set by the policy, and
+ * notifies the additional recipients it names of overdue work.
+ *
+ * <p>Idempotent: each recipient gets each reminder once per due date, however often this runs.
+ */
+public record ReminderService(QueryRunner queries) {
+  private static final LocalTime EARLIEST_TIME = LocalTime.of(8, 0);
+
+  /** A user who was notified about an item within this period gets no advance reminder for it. */
+  private static final Duration QUIET_PERIOD = Duration.ofDays(1);
+
+  /** The maximum number of pages scanned for one user's deadlines, and for all deadlines. */
+  private static final int PAGES = 20;
+
+  private static final int PAGES_OF_ALL = 400;
+
+  /**
+   * Enqueues today's reminders for a partnership. Does nothing before 08:00 or on a non-working
+   * day.
+   */
+  public void enqueue(PartnershipId partnership) {
+    people(partnership).forEach(person -> remind(new TenantUser(partnership, person)));
+  }
+
+  private List<PersonId> people(PartnershipId partnership) {
+    return queries
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              MailEnqueuer telling = mailEnqueuer(partnership, tx);
+              LocalDate today = LondonTime.dayOf(telling.now());
+              boolean hours =
+                  telling.data().calendar().isWorkingDay(today)
+                      && !LocalTime.ofInstant(telling.now(), LondonTime.LONDON)
+                          .isBefore(EARLIEST_TIME);
+              return hours && !telling.data().closed() && !telling.reachablePeople().isEmpty()
+                  ? Stream.of(
+                          telling.reachablePeople().stream(),
+                          telling.reachablePeople().stream()
+                              .flatMap(by -> telling.data().coveredBy(by, today).stream()),
+                          authority(telling).businessUnitMembers().stream())
+                      .flatMap(persons -> persons)
+                      .distinct()
+                      .sorted(Comparator.comparing(PersonId::value))
+                      .toList()
+                  : List.<PersonId>of();
+            });
+  }
+
+  private static Authority authority(MailEnqueuer telling) {
+    return Authority.at(telling.now(), telling.data().history(), telling.data().appointments());
+  }
+
+  private MailEnqueuer mailEnqueuer(PartnershipId partnership, Store.Tx tx) {
+    Instant now = Clocks.now(queries.clock(), partnership, tx);
+    return new MailEnqueuer(
+        partnership, tx, new PartnershipData(partnership, tx, queries.policies(), now), now);
+  }
+
+  private void remind(TenantUser who) {
+    Optional<Caller> caller = queries.resolveCaller(who);
+    if (caller.isPresent()) {
+      queries
+          .store()
+          .inTransactionWithRetry(
+              tx -> {
+                MailEnqueuer telling = mailEnqueuer(who.partnership(), tx);
+                remind(
+                    telling, new RequestContext(caller.get(), telling.data(), tx, telling.now()));
+                return who;
+              });
+    }
+  }
+
+  private static void remind(MailEnqueuer telling, RequestContext request) {
+    Set<String> recentlyNotified =
+        telling.tx().outbox().since(telling.p(), telling.now().minus(QUIET_PERIOD)).stream()
+            .filter(row -> row.person().equals(request.person()))
+            .map(row -> row.subject() + "/" + row.about())
+            .collect(Collectors.toSet());
+    DueReminderCalculator ladders = new DueReminderCalculator(telling);
+    WorkListQueries lists = new WorkListQueries(request);
+    Set<String> ownerCodes = lists.callerOwnerCodes();
+    ownerCodes.remove(JournalWriter.UNIT);
+    Instant from = LondonTime.startOf(ladders.windowStart()).plusNanos(1000);
+    Instant before = LondonTime.startOf(ladders.windowEnd()).plusNanos(1000);
+    for (DueItem item : due(request, lists, Optional.of(ownerCodes), from, before, PAGES)) {
+      ladders
+          .dueReminder(item)
+          .filter(
+              turn ->
+                  turn.overdue()
+                      || !recentlyNotified.contains(item.subject() + "/" + about(item.row())))
+          .ifPresent(
+              turn ->
+                  telling.enqueue(
+                      recipients(telling, request, item.subject()),
+                      kind(turn),
+                      item.subject(),
+                      about(item.row()),
+                      occurrence(item.row().occurrence(), turn)));
+    }
+    if (request.caller().runs() && ladders.notifiesOthers()) {
+      Instant morning = LondonTime.startOf(LondonTime.dayOf(telling.now())).plusNanos(1000);
+      due(request, lists, Optional.empty(), from, morning, PAGES_OF_ALL).stream()
+          .filter(item -> !item.row().owes().equals(JournalWriter.UNIT))
+          .forEach(item -> new OverdueWorkNotifier(telling, ladders).notifyRecipients(item));
+    }
+    if (request.caller().runs()) {
+      new OverdueActionNotifier(telling, ladders).notifyRecipients(request);
+    }
+    remindOfActions(telling, request, recentlyNotified, ladders);
+    remindOfTasks(telling, request, ladders);
+  }
+
+  private static MailKind kind(Reminder turn) {
+    return turn.overdue() ? MailKind.LATE : MailKind.SOON;
+  }
+
+  /**
+   * Returns the deduplication key, which is distinct for each reminder. Default reminders use the
+   * plain key, to match rows already stored.
+   */
+  static String occurrence(String of, Reminder turn) {
+    return turn.isDefault() ? of : of + "#" + turn.days();
+  }
+
+  /**
+   * Sends reminders for the user's own tasks. A task created within the quiet period gets no
+   * advance reminder.
+   */
+  private static void remindOfTasks(
+      MailEnqueuer telling, RequestContext request, DueReminderCalculator ladders) {
+    for (PrivateTask task : NoteService.tasks(request)) {
+      LocalDate by = task.note().by().orElseThrow();
+      ladders
+          .dueReminder(ladders.defaultSchedule(), by)
+          .filter(
+              turn ->
+                  turn.overdue() || task.note().at().isBefore(telling.now().minus(QUIET_PERIOD)))
+          .ifPresent(
+              turn ->
+                  telling.enqueue(
+                      List.of(request.person()),
+                      kind(turn),
+                      task.caseId(),
+                      task.note().about(),
+                      occurrence(by.toString(), turn)));
+    }
+  }
+
+  /** Sends reminders for the user's post-review actions. */
+  private static void remindOfActions(
+      MailEnqueuer telling,
+      RequestContext request,
+      Set<String> lately,
+      DueReminderCalculator ladders) {
+    for (ActionItem item :
+        new ActionAccessPolicy(request)
+            .list(ActionFilter.open().before(ladders.windowEnd()).assignedToCaller())) {
+      String about = ActionNotifier.outboxKey(item.row().action());
+      ladders
+          .dueReminder(ladders.defaultSchedule(), item.row().by())
+          .filter(turn -> turn.overdue() || !lately.contains(item.row().caseId() + "/" + about))
+          .ifPresent(
+              turn ->
+                  telling.enqueue(
+                      recipients(telling, request, item.row().caseId()),
+                      kind(turn),
+                      item.row().caseId(),
+                      about,
+                      occurrence(item.row().by().toString(), turn)));
+    }
+  }
+
+  /**
+   * Returns the user and, if they also have access to the case, the person covering for them today.
+   */
+  private static List<PersonId> recipients(
+      MailEnqueuer telling, RequestContext request, String caseId) {
+    return Stream.concat(
+            Stream.of(request.person()),
+            telling
+                .data()
+                .cover(request.person(), LondonTime.dayOf(telling.now()))
+                .map(CoverPeriod::by)
+                .filter(by -> hasAccess(telling, caseId, by))
+                .stream())
+        .toList();
+  }
+
+  private static boolean hasAccess(MailEnqueuer telling, String caseId, PersonId person) {
+    PartnershipData.Loaded loaded = telling.data().caseFile(caseId, telling.now());
+    return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open();
+  }
+
+  /**
+   * Returns the item's key, in the same format as {@link
+   * org.candour.engine.participants.PendingTask}.
+   */
+  static String about(DueRow row) {
+    return row.review().orElse(ReviewType.OF_CASE) + "/" + row.step() + "/" + row.owes();
+  }
+
+  /** Returns the deadlines in cases the user can access, excluding targets. */
+  private static List<DueItem> due(
+      RequestContext request,
+      WorkListQueries lists,
+      Optional<Set<String>> owes,
+      Instant from,
+      Instant before,
+      int pages) {
+    DueFilter wanted =
+        new DueFilter(Optional.of(from), Optional.of(before), owes, Optional.of(DueRow.AIM));
+    List<DueItem> all = new ArrayList<>();
+    for (int page = 1; page <= pages; page++) {
+      List<DueItem> found =
+          request.tx().dueDates().list(request.partnership(), lists.to(), wanted, page);
+      found.stream().filter(item -> item.caseReference().isPresent()).forEach(all::add);
+      if (found.size() < DueItem.PAGE) {
+        return all;
+      }
+    }
+    return all;
+  }
+}

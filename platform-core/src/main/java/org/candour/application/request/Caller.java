@@ -1,0 +1,76 @@
+package org.candour.application.request;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.command.TenantUser;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.Authority;
+
+/**
+ * A user's current roles in one partnership.
+ *
+ * @param capacities the descriptions of their roles
+ * @param agencies the agencies they work for
+ * @param runs whether they hold a business unit post
+ * @param scrutinises whether they hold a scrutineer post
+ * @param closed whether the partnership is closed, and so read-only
+ */
+public record Caller(
+    TenantUser who,
+    String name,
+    List<String> capacities,
+    Set<String> agencies,
+    boolean runs,
+    boolean scrutinises,
+    Framework framework,
+    boolean closed) {
+  /** The refusal for any write to a closed partnership. */
+  public static final Reason CLOSED =
+      Reason.authority("This partnership is closed. You can read everything, and add nothing.")
+          .withRemedy(
+              "You can still end appointments and access, and erase data. For anything else, ask the"
+                  + " operator to reopen it.");
+
+  /** Creates a caller in an open partnership. */
+  public Caller(
+      TenantUser who,
+      String name,
+      List<String> capacities,
+      Set<String> agencies,
+      boolean runs,
+      boolean scrutinises,
+      Framework framework) {
+    this(who, name, capacities, agencies, runs, scrutinises, framework, false);
+  }
+
+  /** Resolves the user's current roles. Empty if they have none in the partnership. */
+  static Optional<Caller> of(TenantUser who, PartnershipData data, Instant now) {
+    Authority authority = Authority.at(now, data.history(), data.appointments());
+    List<Appointment> held = authority.held().heldBy(who.person(), authority.day());
+    return authority
+        .framework()
+        .filter(f -> !held.isEmpty())
+        .map(
+            f ->
+                new Caller(
+                    who,
+                    data.names().getOrDefault(who.person().value(), who.person().value()),
+                    CapacityFormatter.all(held, f),
+                    authority.held().agenciesOf(who.person(), authority.day()),
+                    authority.isBusinessUnit(who.person()),
+                    authority.isScrutineer(who.person()),
+                    f,
+                    data.closed()));
+  }
+
+  /**
+   * Returns whether the user may see the access log, as the business unit and the scrutineer may.
+   */
+  public boolean maySeeAccessLog() {
+    return runs || scrutinises;
+  }
+}

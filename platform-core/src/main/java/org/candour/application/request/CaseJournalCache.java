@@ -1,0 +1,101 @@
+package org.candour.application.request;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.journal.JournalReader;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredEntry;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * An LRU cache of case journals. Entries are immutable, so a journal cached up to a chain hash
+ * stays valid and only newer entries need to be read.
+ *
+ * <p>It holds commitments only. Personal values are reloaded each time, so none stays in memory
+ * after an erasure on any node.
+ */
+final class CaseJournalCache {
+  private static final int MAX_SIZE = 1_000;
+
+  private final Map<List<String>, PartnershipData.Journal> kept =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(
+            Map.Entry<List<String>, PartnershipData.Journal> eldest) {
+          return size() > MAX_SIZE;
+        }
+      };
+
+  /** Returns a case's journal, without personal values, at least as recent as the given row. */
+  PartnershipData.Journal load(PartnershipId partnership, CaseRow row, Store.Journals journals) {
+    List<String> key = List.of(partnership.value(), row.id());
+    Optional<PartnershipData.Journal> before = cached(key);
+    if (before.isPresent() && JournalWriter.tag(before.get().head()).equals(row.tag())) {
+      return before.get();
+    }
+    PartnershipData.Journal read =
+        before
+            .flatMap(known -> extend(partnership, row.id(), known, journals))
+            .orElseGet(
+                () ->
+                    with(
+                        PartnershipData.Journal.empty(),
+                        row.id(),
+                        journals.of(partnership, row.id())));
+    put(key, read);
+    return read;
+  }
+
+  /**
+   * Adds newly appended entries, saving the next reader a query. If the transaction rolls back, no
+   * case row will match their hash and the journal is reloaded.
+   */
+  void appended(PartnershipId partnership, String caseId, List<StoredEntry> more) {
+    List<String> key = List.of(partnership.value(), caseId);
+    cached(key)
+        .filter(known -> known.head().equals(more.get(0).previous()))
+        .ifPresent(known -> put(key, with(known, caseId, more)));
+  }
+
+  /**
+   * Extends a cached journal. Empty if the stored journal does not continue it, for example after a
+   * rollback.
+   */
+  private static Optional<PartnershipData.Journal> extend(
+      PartnershipId partnership,
+      String caseId,
+      PartnershipData.Journal known,
+      Store.Journals journals) {
+    List<StoredEntry> more = journals.after(partnership, caseId, known.entries().size());
+    return more.isEmpty() || !more.get(0).previous().equals(known.head())
+        ? Optional.empty()
+        : Optional.of(with(known, caseId, more));
+  }
+
+  private static PartnershipData.Journal with(
+      PartnershipData.Journal known, String caseId, List<StoredEntry> more) {
+    if (more.isEmpty()) {
+      return known;
+    }
+    List<JournalEntry> all = new ArrayList<>(known.entries());
+    all.addAll(JournalReader.withCommitments(JournalSubject.ofCase(caseId), more));
+    return new PartnershipData.Journal(List.copyOf(all), more.get(more.size() - 1).hash());
+  }
+
+  private synchronized Optional<PartnershipData.Journal> cached(List<String> key) {
+    return Optional.ofNullable(kept.get(key));
+  }
+
+  private synchronized void put(List<String> key, PartnershipData.Journal sealed) {
+    kept.put(key, sealed);
+  }
+}

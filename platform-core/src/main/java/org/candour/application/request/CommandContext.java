@@ -1,0 +1,112 @@
+package org.candour.application.request;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.store.Store;
+import org.candour.domain.body.Actor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
+import org.candour.proof.ByteString;
+
+/** The context in which a command executes: the request and the command's options. */
+public record CommandContext(RequestContext request, CommandOptions terms) {
+  /** The id of the answer that stores the reason for overriding a rule. */
+  private static final String WHY = "why";
+
+  public Caller caller() {
+    return request.caller();
+  }
+
+  public PartnershipData data() {
+    return request.data();
+  }
+
+  public Store.Tx tx() {
+    return request.tx();
+  }
+
+  public Instant now() {
+    return request.now();
+  }
+
+  public PartnershipId partnership() {
+    return request.partnership();
+  }
+
+  public PersonId person() {
+    return request.person();
+  }
+
+  public EventTime happened() {
+    return terms.happened().orElse(new AtInstant(now()));
+  }
+
+  public Proposal proposal(List<JournalEvent> what) {
+    Actor actor = new Actor(person(), caller().capacities().stream().findFirst().orElse("no post"));
+    return new Proposal(
+        what.stream().map(this::withReason).toList(),
+        happened(),
+        now(),
+        actor,
+        terms.basis(),
+        terms.why());
+  }
+
+  /**
+   * Adds the reason as an answer, so that like other free text it is stored outside the journal.
+   */
+  private JournalEvent withReason(JournalEvent event) {
+    if (terms.why().isEmpty() || event instanceof JournalEvent.FactsRecorded) {
+      return event;
+    }
+    Map<String, Value> answers = new HashMap<>(event.answers());
+    answers.put(WHY, new Value.Text(terms.why().get()));
+    return event.withAnswers(answers);
+  }
+
+  /** Refuses a person with no name in the partnership, because the journal stores only ids. */
+  public void requireKnownPerson(PersonId person) {
+    if (!data().names().containsKey(person.value())) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.integrity("person", "This partnership knows nobody by that id.")
+                      .withRemedy("Check the id, or have them added to the partnership first."))));
+    }
+  }
+
+  public static List<JournalEntry> requireAccepted(Ruling ruling) {
+    if (ruling instanceof Ruling.Refused refused) {
+      throw new RollbackException(new Outcome.Refused<>(refused.reasons()));
+    }
+    return ((Ruling.Admitted) ruling).entries();
+  }
+
+  public JournalWriter writer() {
+    return new JournalWriter(partnership(), tx(), now());
+  }
+
+  /**
+   * Returns whether the command uses optimistic locking and the journal has changed since the user
+   * read it.
+   */
+  public boolean isStale(Command command, ByteString head) {
+    return command.requiresVersionCheck()
+        && terms.seen().isPresent()
+        && !terms.seen().get().equals(JournalWriter.tag(head).hex());
+  }
+}

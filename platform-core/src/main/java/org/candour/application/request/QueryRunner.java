@@ -1,0 +1,134 @@
+package org.candour.application.request;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.command.TenantUser;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.ReadKind;
+import org.candour.application.store.Store;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Executes queries, each in one transaction, for a user with a role in the partnership.
+ *
+ * <p>Access logging is idempotent, so a query is safely retried even if the result of its commit is
+ * unknown.
+ */
+public record QueryRunner(Store store, ReferenceDataCache policies, InstantSource clock) {
+
+  /** Returns the current time on the application clock. */
+  public Instant now() {
+    return Clocks.now(clock);
+  }
+
+  /**
+   * Resolves a user's roles without writing to the access log, for use when they made no request.
+   */
+  public Optional<Caller> resolveCaller(TenantUser who) {
+    return store.inIdempotentTransaction(
+        tx -> {
+          Instant now = Clocks.now(clock, who.partnership(), tx);
+          return Caller.of(who, new PartnershipData(who.partnership(), tx, policies, now), now);
+        });
+  }
+
+  /** Runs a query. Empty if the partnership does not exist or the user has no role in it. */
+  public <T> Optional<T> read(TenantUser who, Function<RequestContext, T> query) {
+    return find(who, ReadKind.CASE, query.andThen(Optional::of));
+  }
+
+  /**
+   * Runs a query whose result is optional. A user with no role in the partnership is logged as
+   * refused.
+   */
+  public <T> Optional<T> find(
+      TenantUser who, ReadKind what, Function<RequestContext, Optional<T>> query) {
+    return find(who, what, Optional.empty(), query);
+  }
+
+  private <T> Optional<T> find(
+      TenantUser who,
+      ReadKind what,
+      Optional<String> reference,
+      Function<RequestContext, Optional<T>> query) {
+    PartnershipId partnership = who.partnership();
+    return store.inIdempotentTransaction(
+        tx -> {
+          Instant now = Clocks.now(clock, partnership, tx);
+          Optional<ReferenceData> known = policies.referenceData(partnership, tx, now);
+          if (known.isEmpty()) {
+            return Optional.<T>empty();
+          }
+          PartnershipData data = new PartnershipData(partnership, tx, policies, known.get());
+          Optional<Caller> caller = Caller.of(who, data, now);
+          if (caller.isEmpty()) {
+            Optional<String> id = reference.flatMap(r -> data.caseOf(r).map(CaseRow::id));
+            new AccessLog(partnership, tx, now).logRefused(who, what, id);
+          }
+          return caller.flatMap(
+              otherCaller -> query.apply(new RequestContext(otherCaller, data, tx, now)));
+        });
+  }
+
+  /** A query on a case that the caller can access. */
+  @FunctionalInterface
+  public interface CaseQuery<T> {
+    Optional<T> in(RequestContext request, RequestContext.OpenedCase opened);
+  }
+
+  /** Writes the access log entry for a result that was shown. */
+  @FunctionalInterface
+  public interface AccessLogger<T> {
+    void of(RequestContext request, CaseRow row, T shown);
+  }
+
+  /**
+   * Runs a query on a case if the user has access. Both access and refusal are logged. An empty
+   * result shows nothing, so it is not logged.
+   */
+  public <T> Optional<T> ofCase(
+      TenantUser who, ReadKind what, String reference, CaseQuery<T> wanted) {
+    return ofCase(
+        who,
+        what,
+        reference,
+        wanted,
+        (request, row, shown) -> request.accessLog().logAccess(request.caller(), what, row.id()));
+  }
+
+  /** Runs a query on a case with custom access logging. */
+  public <T> Optional<T> ofCase(
+      TenantUser who,
+      ReadKind what,
+      String reference,
+      CaseQuery<T> wanted,
+      AccessLogger<T> recording) {
+    return find(
+        who,
+        what,
+        Optional.of(reference),
+        request ->
+            request
+                .data()
+                .caseOf(reference)
+                .flatMap(row -> queryAndLog(request, row, what, wanted, recording)));
+  }
+
+  private static <T> Optional<T> queryAndLog(
+      RequestContext request,
+      CaseRow row,
+      ReadKind what,
+      CaseQuery<T> wanted,
+      AccessLogger<T> recording) {
+    Optional<RequestContext.OpenedCase> opened = request.open(row);
+    if (opened.isEmpty()) {
+      request.accessLog().logRefused(request.caller(), what, row.id());
+      return Optional.empty();
+    }
+    Optional<T> shown = opened.flatMap(openedCase -> wanted.in(request, openedCase));
+    shown.ifPresent(result -> recording.of(request, row, result));
+    return shown;
+  }
+}

@@ -1,0 +1,33 @@
+package org.candour.application.request;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.candour.application.store.PersonRow;
+import org.candour.application.store.Store;
+import org.candour.application.store.changes.WebhookRow;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.WorkingCalendar;
+
+/**
+ * The data shared by all cases of a partnership.
+ *
+ * @param newest the version of each part when it was read
+ * @param region the region whose bank holidays apply on the day it was read for
+ * @param names the names of everyone known to the partnership, by person id
+ * @param reached the people who have a work email address
+ * @param reaches the contact details of those with a telephone number or cover
+ * @param callbacks the registered webhooks
+ */
+record ReferenceData(
+    Store.Partnerships.Newest newest,
+    FrameworkHistory history,
+    String region,
+    WorkingCalendar calendar,
+    Appointments appointments,
+    Map<String, String> names,
+    Set<PersonId> reached,
+    Map<PersonId, PersonRow> reaches,
+    List<WebhookRow> callbacks) {}

@@ -1,0 +1,168 @@
+package org.candour.application.request;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.candour.application.journal.AppointmentRowMapper;
+import org.candour.application.store.PersonRow;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredCalendar;
+import org.candour.application.store.StoredFramework;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.proof.ByteString;
+
+/**
+ * Caches each partnership's frameworks, calendars, people and appointments. Each published text is
+ * parsed only once.
+ */
+@ApplicationScoped
+public class ReferenceDataCache {
+  private final Map<ByteString, Framework> byHash = new ConcurrentHashMap<>();
+  private final Map<CalendarKey, WorkingCalendar> calendars = new ConcurrentHashMap<>();
+  private final Map<PartnershipId, ReferenceData> lastRead = new ConcurrentHashMap<>();
+  private final CaseJournalCache recentJournals = new CaseJournalCache();
+  private final PolicyTextService texts;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected ReferenceDataCache() {
+    this.texts = null;
+  }
+
+  @Inject
+  public ReferenceDataCache(PolicyTextService texts) {
+    this.texts = texts;
+  }
+
+  /**
+   * Returns the reference data, reloading only what has changed. Empty if no framework is
+   * published, as for an unknown partnership.
+   *
+   * <p>Call this before the transaction writes anything, so that data that may be rolled back is
+   * never cached.
+   */
+  Optional<ReferenceData> referenceData(PartnershipId partnership, Store.Tx tx, Instant now) {
+    return tx.partnerships()
+        .newest(partnership)
+        .map(newest -> referenceData(partnership, newest, tx, now));
+  }
+
+  private ReferenceData referenceData(
+      PartnershipId partnership, Store.Partnerships.Newest newest, Store.Tx tx, Instant now) {
+    ReferenceData cached = lastRead.get(partnership);
+    if (cached != null
+        && cached.newest().equals(newest)
+        && cached.region().equals(region(cached.history(), now))) {
+      return cached;
+    }
+    Set<Integer> withdrawn = tx.partnerships().withdrawn(partnership);
+    FrameworkHistory history =
+        cached != null
+                && cached.newest().framework() == newest.framework()
+                && cached.history().withdrawn().size() == withdrawn.size()
+            ? cached.history()
+            : history(partnership, withdrawn, tx);
+    List<PersonRow> people = people(partnership, tx);
+    ReferenceData read =
+        new ReferenceData(
+            newest,
+            history,
+            region(history, now),
+            calendar(partnership, region(history, now), tx),
+            new Appointments(
+                tx.appointments().all(partnership).stream()
+                    .map(AppointmentRowMapper::appointment)
+                    .toList()),
+            names(people),
+            people.stream()
+                .filter(personRow -> personRow.address().isPresent())
+                .map(PersonRow::person)
+                .collect(Collectors.toUnmodifiableSet()),
+            people.stream()
+                .filter(
+                    personRow -> personRow.cover().isPresent() || personRow.telephone().isPresent())
+                .collect(Collectors.toUnmodifiableMap(PersonRow::person, personRow -> personRow)),
+            tx.webhooks().all(partnership));
+    lastRead.put(partnership, read);
+    return read;
+  }
+
+  private FrameworkHistory history(PartnershipId partnership, Set<Integer> withdrawn, Store.Tx tx) {
+    Map<Boolean, List<Framework>> all =
+        tx.partnerships().frameworks(partnership).stream()
+            .map(this::read)
+            .collect(
+                Collectors.partitioningBy(framework -> withdrawn.contains(framework.version())));
+    return new FrameworkHistory(
+        all.getOrDefault(false, List.of()),
+        tx.partnerships().agencyWideAccessUntil(partnership),
+        all.getOrDefault(true, List.of()));
+  }
+
+  /** Returns the parser for published texts and drafts. */
+  public PolicyTextService texts() {
+    return texts;
+  }
+
+  CaseJournalCache recentJournals() {
+    return recentJournals;
+  }
+
+  /** Returns the names of everyone known to the partnership, by person id. */
+  static Map<String, String> names(PartnershipId partnership, Store.Tx tx) {
+    return names(people(partnership, tx));
+  }
+
+  /** Excludes pending invitees, who have no roles and cannot be selected anywhere. */
+  private static List<PersonRow> people(PartnershipId partnership, Store.Tx tx) {
+    return tx.appointments().people(partnership).stream()
+        .filter(personRow -> !InvitedPerson.isProvisional(personRow.person()))
+        .toList();
+  }
+
+  private static Map<String, String> names(List<PersonRow> people) {
+    return people.stream()
+        .collect(
+            Collectors.toUnmodifiableMap(r -> r.person().value(), PersonRow::name, (a, b) -> b));
+  }
+
+  private record CalendarKey(PartnershipId partnership, String region, int version) {}
+
+  /** Parses a framework, cached by its hash across all partnerships. */
+  private Framework read(StoredFramework stored) {
+    return byHash.computeIfAbsent(stored.sha256(), h -> texts.framework(stored.text()));
+  }
+
+  /** Returns the current calendar, which is the newest stored version. */
+  private WorkingCalendar calendar(PartnershipId partnership, String region, Store.Tx tx) {
+    List<StoredCalendar> kept = tx.partnerships().calendars(partnership);
+    StoredCalendar newest = kept.get(kept.size() - 1);
+    return calendars.computeIfAbsent(
+        new CalendarKey(partnership, region, newest.version()), d -> calendar(region, newest));
+  }
+
+  /** Builds the calendar for a version that may not be stored yet. */
+  WorkingCalendar calendar(String region, StoredCalendar version) {
+    return texts.calendar(region, version);
+  }
+
+  /**
+   * Returns the bank holiday region of the version in force. A future version does not affect
+   * current working days.
+   */
+  private static String region(FrameworkHistory history, Instant now) {
+    return history.on(LondonTime.dayOf(now)).orElse(history.versions().get(0)).bankHolidays();
+  }
+}

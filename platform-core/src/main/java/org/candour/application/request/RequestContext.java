@@ -1,0 +1,112 @@
+package org.candour.application.request;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Store;
+import org.candour.domain.body.Body;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.access.AccessDecision;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+
+/**
+ * The context of one request by a user with a role in a partnership, within one transaction.
+ *
+ * <p>All reads and writes of a case go through it. A case that the caller has no access to is
+ * indistinguishable from one that does not exist.
+ */
+public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, Instant now) {
+
+  public PartnershipId partnership() {
+    return caller.who().partnership();
+  }
+
+  public PersonId person() {
+    return caller.who().person();
+  }
+
+  /** Returns the access log that records the reads of this request. */
+  public AccessLog accessLog() {
+    return new AccessLog(partnership(), tx, now);
+  }
+
+  /** Returns the current name of a body, or its id if the framework in force does not define it. */
+  public String bodyName(String body) {
+    return data.history()
+        .on(LondonTime.dayOf(now))
+        .flatMap(f -> f.body(body))
+        .map(Body::name)
+        .orElse(body);
+  }
+
+  /** A case that the caller has access to, in its current state. */
+  public record OpenedCase(
+      CaseRow row,
+      PartnershipData.Journal journal,
+      CaseFile caseFile,
+      Assessment assessment,
+      AccessDecision opening,
+      List<CaseAccessRules.Declaration> undeclared) {
+
+    /**
+     * Returns the reasons that block any action in the case: one for each outstanding declaration.
+     */
+    public List<Reason> blockingReasons() {
+      return undeclared.stream()
+          .map(
+              first ->
+                  Reason.of(
+                          first.rule(),
+                          "Before you take part in this case you have to declare: “"
+                              + first.name()
+                              + "”.")
+                      .withRemedy("Declare it on the page of the case."))
+          .toList();
+    }
+  }
+
+  public Optional<OpenedCase> open(String reference) {
+    return data.caseOf(reference).flatMap(this::open);
+  }
+
+  public Optional<OpenedCase> open(CaseRow row) {
+    PartnershipData.Loaded file = data.caseFile(row, now);
+    AccessDecision opening = Engine.checkAccess(file.caseFile(), file.assessment(), person());
+    return opening.open()
+        ? Optional.of(
+            new OpenedCase(
+                row,
+                file.journal(),
+                file.caseFile(),
+                file.assessment(),
+                opening,
+                Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person())))
+        : Optional.empty();
+  }
+
+  /** Returns whether the caller has access to the case. */
+  public boolean hasAccess(String caseId) {
+    PartnershipData.Loaded file = data.caseFile(caseId, now);
+    return Engine.checkAccess(file.caseFile(), file.assessment(), person()).open();
+  }
+
+  /** Whether they have access to the case of this id and read this review of it in full. */
+  public boolean reads(String caseId, String review) {
+    PartnershipData.Loaded file = data.caseFile(caseId, now);
+    return hasAccess(caseId)
+        && Engine.visibility(file.caseFile(), file.assessment(), person()).reads(review);
+  }
+
+  /** Returns whether the caller has a conflict of interest in the case. */
+  public boolean isExcluded(String caseId) {
+    PartnershipData.Loaded file = data.caseFile(caseId, now);
+    return Engine.access(file.caseFile()).excluded().containsKey(person());
+  }
+}

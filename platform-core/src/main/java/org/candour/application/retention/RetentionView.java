@@ -1,0 +1,80 @@
+package org.candour.application.retention;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.erasure.ErasureImpact;
+import org.candour.domain.pathway.RetentionRules;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.engine.retention.RetentionStatus;
+
+/**
+ * How it stands with keeping one record.
+ *
+ * @param hold the hold that stands
+ * @param answers how many personal answers an erasure removes, those of minutes among them
+ * @param files how many files it removes
+ * @param impact what else it deletes; empty until the caller has made their declarations
+ * @param against every reason why it cannot be erased today
+ */
+public record RetentionView(
+    Row row,
+    Optional<Hold> hold,
+    int answers,
+    int files,
+    Optional<ErasureImpact> impact,
+    List<Reason> against) {
+
+  public RetentionView {
+    against = List.copyOf(against);
+  }
+
+  /**
+   * A record in a list. Contains no personal data from a case.
+   *
+   * @param title the case reference, the meeting's body and date, or the person's name
+   * @param until the last day of the retention period
+   * @param counted how that date was calculated, or why there is none
+   * @param held the date of the hold
+   * @param erased the date of erasure
+   */
+  public record Row(
+      RetainedRecordId of,
+      String title,
+      Optional<LocalDate> until,
+      String counted,
+      Optional<Rule> rule,
+      Optional<LocalDate> held,
+      Optional<LocalDate> erased) {
+
+    static Row of(RetainedRecordId of, String title, RetentionStatus retentionStatus) {
+      return new Row(
+          of,
+          title,
+          retentionStatus.until(),
+          retentionStatus.explanation(),
+          retentionStatus.keptFor().map(RetentionRules.RetentionPeriod::rule),
+          retentionStatus.hold().map(entry -> entry.stamp().happened().day()),
+          retentionStatus.erased());
+    }
+  }
+
+  /** The user who placed a hold, and the reason. */
+  public record Hold(String by, String reason) {}
+
+  /**
+   * The records that need the business unit's attention.
+   *
+   * @param set whether the policy sets any retention period
+   * @param past expired records that are not on hold, earliest expiry first
+   * @param more whether there are more expired records than are listed
+   * @param held all records on hold, expired or not
+   */
+  public record Listed(boolean set, List<Row> past, boolean more, List<Row> held) {
+    public Listed {
+      past = List.copyOf(past);
+      held = List.copyOf(held);
+    }
+  }
+}

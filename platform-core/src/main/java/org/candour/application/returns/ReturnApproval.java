@@ -1,0 +1,128 @@
+package org.candour.application.returns;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.mail.MailEnqueuer;
+import org.candour.application.mail.MailKind;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.returns.ReturnApprovalRow;
+import org.candour.application.store.returns.ReturnKey;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.PendingTask;
+import org.candour.proof.ByteString;
+
+/**
+ * Handles approval of a return: a manager at the agency approves it before submission, or hands it
+ * back.
+ */
+record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, ReturnLocator at) {
+
+  private ReturnKey returnKey() {
+    return at.of(opened.row().id());
+  }
+
+  private Optional<ReturnApprovalRow> approvalRequest() {
+    return change.tx().draftReturns().findApproval(change.partnership(), returnKey());
+  }
+
+  /**
+   * Returns the author of the return that the caller was asked to approve, or empty if the caller
+   * was not asked.
+   */
+  Optional<PersonId> writer() {
+    return approvalRequest()
+        .filter(row -> row.handedBack().isEmpty() && row.manager().equals(change.person()))
+        .map(ReturnApprovalRow::writer);
+  }
+
+  void requestApproval(Command.AskForWord askForWord, StepStatus standing) {
+    if (!((Step.Obligation) standing.step()).agreedFirst()) {
+      throw refused(
+          Reason.input("manager", "Nobody has to agree to this answer before it is sent.")
+              .withRemedy("Send it."));
+    }
+    boolean eligible =
+        new AgencyColleagueFinder(change.request(), opened)
+            .of(at.agency()).stream().anyMatch(person -> person.equals(askForWord.manager()));
+    if (!eligible) {
+      throw refused(
+          Reason.input("manager", "This person cannot agree to it.")
+              .withRemedy(
+                  "Choose somebody else of your agency for whom the case opens, and not"
+                      + " yourself."));
+    }
+    put(
+        new ReturnApprovalRow(
+            returnKey(),
+            change.person(),
+            askForWord.manager(),
+            change.now(),
+            askForWord.answer(),
+            none()));
+    notifyPerson(askForWord.manager());
+  }
+
+  private static Optional<ByteString> none() {
+    return Optional.empty();
+  }
+
+  void handBack(Command.HandBackReturn handBackReturn) {
+    ReturnApprovalRow row =
+        approvalRequest()
+            .filter(asked -> asked.handedBack().isEmpty())
+            .filter(asked -> asked.manager().equals(change.person()))
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity("step", "Nobody waits for your word on this answer.")
+                            .withRemedy("Look at the page again: it may have been changed.")));
+    if (handBackReturn.reason().isBlank()) {
+      throw refused(Reason.input("reason", "Say what is to be changed."));
+    }
+    put(
+        new ReturnApprovalRow(
+            row.of(),
+            row.writer(),
+            row.manager(),
+            change.now(),
+            row.answer(),
+            Optional.of(ByteString.utf8(handBackReturn.reason()))));
+    notifyPerson(row.writer());
+  }
+
+  private void put(ReturnApprovalRow row) {
+    change.tx().draftReturns().putApproval(change.partnership(), row);
+  }
+
+  /** Sends the task assignment email, because the agency's task has passed to this person. */
+  private void notifyPerson(PersonId person) {
+    PendingTask.in(opened.assessment()).stream()
+        .filter(asked -> asked.review().equals(at.review()) && asked.step().equals(at.step()))
+        .filter(
+            asked ->
+                asked.owner() instanceof Owner.OfAgency ofAgency
+                    && ofAgency.agency().equals(at.agency()))
+        .findFirst()
+        .ifPresent(
+            asked ->
+                MailEnqueuer.of(change.request())
+                    .enqueue(
+                        List.of(person),
+                        MailKind.YOURS,
+                        opened.row().id(),
+                        asked.code(),
+                        "word-" + change.now().toEpochMilli()));
+  }
+
+  private static RollbackException refused(Reason reason) {
+    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+  }
+}

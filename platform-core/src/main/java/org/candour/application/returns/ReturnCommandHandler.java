@@ -1,0 +1,223 @@
+package org.candour.application.returns;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.command.Command;
+import org.candour.application.command.Outcome;
+import org.candour.application.journal.JournalFormat;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.returns.DraftAnswerRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.proof.ByteString;
+
+/** Saves, submits or withdraws a return within one transaction. */
+record ReturnCommandHandler(
+    CommandContext change, RequestContext.OpenedCase opened, ReturnLocator at) {
+
+  static ReturnCommandHandler of(CommandContext change, ReturnLocator at) {
+    return new ReturnCommandHandler(
+        change, new CaseCommandHandler(change).find(at.reference()), at);
+  }
+
+  private ReturnViewBuilder views() {
+    return new ReturnViewBuilder(change.request(), opened);
+  }
+
+  private StepStatus stepStatus() {
+    return views()
+        .stepStatus(at)
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("return")));
+  }
+
+  void carryOut(Command.OnReturn command) {
+    StepStatus standing = stepStatus();
+    if (command instanceof Command.SaveReturn saveReturn) {
+      requireNotSent();
+      save(saveReturn, standing);
+    } else if (command instanceof Command.SendReturn sendReturn) {
+      send(sendReturn, (Step.Obligation) standing.step());
+    } else if (command instanceof Command.AskForWord askForWord) {
+      requireNotSent();
+      requireUnchanged(askForWord.seen());
+      new ReturnApproval(change, opened, at).requestApproval(askForWord, standing);
+    } else if (command instanceof Command.HandBackReturn handBackReturn) {
+      requireNotSent();
+      new ReturnApproval(change, opened, at).handBack(handBackReturn);
+    } else {
+      withdraw();
+    }
+  }
+
+  private static RollbackException refused(Reason reason) {
+    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+  }
+
+  private void requireNotSent() {
+    if (views().entry(at).isPresent()) {
+      throw refused(
+          Reason.integrity("step", "Your agency has sent this answer already.")
+              .withRemedy("Take it back first, if it has to be changed."));
+    }
+  }
+
+  /**
+   * Saves with optimistic locking on each answer, so that a colleague's concurrent edit is never
+   * overwritten unseen.
+   */
+  private void save(Command.SaveReturn saveReturn, StepStatus standing) {
+    Map<String, Field> asked =
+        standing.step().asks().stream()
+            .map(PathwayQuestion::field)
+            .collect(Collectors.toMap(Field::id, field -> field, (a, b) -> a));
+    Map<String, Integer> stored = versions();
+    saveReturn
+        .answers()
+        .forEach(
+            (id, value) -> {
+              if (!asked.containsKey(id)) {
+                throw refused(Reason.input(id, "No question called “" + id + "” is asked here."));
+              }
+              if (!isBlank(value)) {
+                asked
+                    .get(id)
+                    .validate(value)
+                    .map(ReturnCommandHandler::refused)
+                    .ifPresent(this::fail);
+              }
+              int before = stored.getOrDefault(id, 0);
+              if (before != saveReturn.seen().getOrDefault(id, 0) || !put(id, before + 1, value)) {
+                throw new RollbackException(new Outcome.Changed<>(at));
+              }
+            });
+  }
+
+  /** Returns the version number of each draft answer. */
+  private Map<String, Integer> versions() {
+    return views().saved(at).stream()
+        .collect(Collectors.toMap(DraftAnswerRow::field, DraftAnswerRow::number));
+  }
+
+  private void fail(RollbackException undone) {
+    throw undone;
+  }
+
+  private static boolean isBlank(Value value) {
+    return value instanceof Value.Text text && text.text().isBlank();
+  }
+
+  private boolean put(String field, int number, Value value) {
+    return change
+        .tx()
+        .draftReturns()
+        .put(
+            change.partnership(),
+            at.of(opened.row().id()),
+            new DraftAnswerRow(
+                field,
+                number,
+                change.person(),
+                change.now(),
+                ByteString.of(JournalFormat.writeValue(value))));
+  }
+
+  /**
+   * Appends the return to the journal and deletes the draft. A response that is complete in itself
+   * leaves colleagues' draft answers in place, unless the step requires approval.
+   */
+  private void send(Command.SendReturn sendReturn, Step.Obligation duty) {
+    boolean selfContained = sendReturn.answer().filter(duty::needsNoDetails).isPresent();
+    if (!selfContained) {
+      requireUnchanged(sendReturn.seen());
+    }
+    new CaseCommandHandler(change)
+        .append(
+            opened.row(),
+            opened.journal(),
+            List.of(
+                new StepDone(
+                    at.review(),
+                    at.step(),
+                    Optional.of(at.agency()),
+                    sendReturn.answer(),
+                    sendReturn.answers(),
+                    new ReturnApproval(change, opened, at).writer())));
+    if (!selfContained || duty.agreedFirst()) {
+      change.tx().draftReturns().remove(change.partnership(), at.of(opened.row().id()));
+    }
+  }
+
+  /**
+   * Rolls back if a colleague has changed the draft since the user read it, so that unseen changes
+   * are never submitted or passed on for approval.
+   */
+  private void requireUnchanged(Map<String, Integer> seen) {
+    if (!versions().equals(seen)) {
+      throw new RollbackException(new Outcome.Changed<>(at));
+    }
+  }
+
+  /**
+   * Withdraws the return and restores its answers as a draft. The submission remains in the audit
+   * trail.
+   */
+  private void withdraw() {
+    KnownEntry sent =
+        views()
+            .entry(at)
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity("step", "There is nothing to take back.")
+                            .withRemedy(
+                                "Look at the page again: a colleague may have taken it back.")));
+    new ReturnReadCheck(change.request(), opened, at.review())
+        .firstReadSince(sent.entry().stamp().recorded(), at.agency())
+        .ifPresent(
+            read -> {
+              throw refused(
+                  Reason.integrity(
+                          "step",
+                          "It has been read by those who decide, on "
+                              + LondonTime.format(read)
+                              + ".")
+                      .withRemedy(
+                          "Correct what is wrong on the page “History” of the case. Everybody sees"
+                              + " what was corrected."));
+            });
+    new CaseCommandHandler(change)
+        .append(
+            opened.row(),
+            opened.journal(),
+            List.of(
+                new Corrected(
+                    sent.place(),
+                    Corrected.WITHDRAWN,
+                    Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)))));
+    restore(new HashMap<>(sent.what().answers()));
+  }
+
+  private void restore(Map<String, Value> answers) {
+    Map<String, Integer> stored = versions();
+    answers.forEach(
+        (field, value) -> {
+          if (!stored.containsKey(field) && !(value.open() instanceof Value.Erased)) {
+            put(field, 1, value.open());
+          }
+        });
+  }
+}

@@ -1,0 +1,140 @@
+package org.candour.application.returns;
+
+import static java.util.Comparator.naturalOrder;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.ReadKind;
+import org.candour.application.store.mail.OutboxRow;
+import org.candour.application.store.returns.ReturnApprovalRow;
+
+/**
+ * Reads and writes agency returns. Until it is submitted, a return is visible only to people at
+ * that agency.
+ */
+public record ReturnService(CommandRunner runner, QueryRunner queries) {
+
+  /** Returns a return for a user at its agency, and records the read in the case's access log. */
+  public Optional<ReturnView> view(TenantUser who, ReturnLocator at) {
+    return queries.ofCase(
+        who,
+        ReadKind.CASE,
+        at.reference(),
+        (request, opened) -> new ReturnViewBuilder(request, opened).of(at));
+  }
+
+  /** Returns the agency that the caller represents in a step, or empty if there is none. */
+  public Optional<String> agency(TenantUser who, String reference, String review, String step) {
+    return queries
+        .read(
+            who,
+            request ->
+                request
+                    .open(reference)
+                    .flatMap(
+                        opened ->
+                            new ReturnViewBuilder(request, opened).agency(reference, review, step)))
+        .flatMap(agency -> agency);
+  }
+
+  /**
+   * Returns when each of the case's agency requests was last emailed, keyed by request code. The
+   * business unit uses it to see what has not been sent; it is empty for other callers.
+   */
+  public Map<String, Instant> lastEmailed(TenantUser who, String reference) {
+    return queries
+        .read(
+            who,
+            request ->
+                request
+                    .open(reference)
+                    .filter(opened -> request.caller().runs())
+                    .map(opened -> lastEmailed(request, opened.row().id()))
+                    .orElse(Map.of()))
+        .orElse(Map.of());
+  }
+
+  private static Map<String, Instant> lastEmailed(RequestContext request, String caseId) {
+    return request.tx().outbox().sent(request.partnership(), caseId).stream()
+        .collect(
+            Collectors.toMap(
+                OutboxRow::about, OutboxRow::putAt, BinaryOperator.maxBy(naturalOrder())));
+  }
+
+  /**
+   * Lists the returns awaiting the caller's approval, and those the caller wrote and passed on for
+   * approval.
+   */
+  public List<PendingReturnApproval> pendingApprovals(TenantUser who) {
+    return queries
+        .read(
+            who,
+            request ->
+                request
+                    .tx()
+                    .draftReturns()
+                    .approvalsInvolving(request.partnership(), who.person())
+                    .stream()
+                    .flatMap(row -> waiting(request, row).stream())
+                    .toList())
+        .orElse(List.of());
+  }
+
+  private static Optional<PendingReturnApproval> waiting(
+      RequestContext request, ReturnApprovalRow row) {
+    boolean manager = row.manager().equals(request.caller().who().person());
+    boolean back = row.handedBack().isPresent();
+    if (manager && back) {
+      return Optional.empty();
+    }
+    Map<String, String> names = request.data().names();
+    String other = row.manager().value();
+    return request
+        .tx()
+        .cases()
+        .byId(request.partnership(), row.of().subject())
+        .map(
+            caseRow ->
+                new PendingReturnApproval(
+                    new ReturnLocator(
+                        caseRow.reference(), row.of().review(), row.of().step(), row.of().agency()),
+                    caseRow.reference()
+                        + (manager
+                            ? ": an answer waits for you to agree"
+                            : back
+                                ? ": your answer was handed back to you"
+                                : ": your answer waits for " + names.getOrDefault(other, other)),
+                    manager || back));
+  }
+
+  /** Saves, submits or withdraws a return. */
+  public Outcome<ReturnLocator> execute(
+      TenantUser who, String reference, Command.OnReturn command, CommandOptions terms) {
+    ReturnLocator at = at(reference, command);
+    return runner.write(
+        who,
+        command,
+        terms,
+        Optional.of(reference),
+        change -> {
+          ReturnCommandHandler.of(change, at).carryOut(command);
+          return new CommandRunner.Written<>(at, reference);
+        },
+        where -> new Outcome.Done<>(at));
+  }
+
+  private static ReturnLocator at(String reference, Command.OnReturn command) {
+    return new ReturnLocator(reference, command.review(), command.step(), command.agency());
+  }
+}

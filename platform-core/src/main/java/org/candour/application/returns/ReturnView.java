@@ -1,0 +1,128 @@
+package org.candour.application.returns;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.access.ReturnReaders;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * A return as shown to people at its agency.
+ *
+ * @param standing the status of the step, limited to what this agency owes
+ * @param asks the questions that apply in this case
+ * @param words the business unit's accompanying message
+ * @param saved the draft answers, not yet submitted
+ * @param sent the submission, unless it has been withdrawn
+ * @param word the approval request, if there is one
+ * @param colleagues the possible approvers; empty if no approval is required
+ */
+public record ReturnView(
+    CaseView inCase,
+    ReturnLocator at,
+    String agencyName,
+    StepStatus standing,
+    List<PathwayQuestion> asks,
+    Optional<String> words,
+    List<Saved> saved,
+    Optional<Sent> sent,
+    Optional<Approval> word,
+    List<Colleague> colleagues) {
+  public ReturnView {
+    colleagues = List.copyOf(colleagues);
+    asks = List.copyOf(asks);
+    saved = List.copyOf(saved);
+  }
+
+  /** Creates a view of a return that needs no approval. */
+  public ReturnView(
+      CaseView inCase,
+      ReturnLocator at,
+      String agencyName,
+      StepStatus standing,
+      List<PathwayQuestion> asks,
+      Optional<String> words,
+      List<Saved> saved,
+      Optional<Sent> sent) {
+    this(inCase, at, agencyName, standing, asks, words, saved, sent, Optional.empty(), List.of());
+  }
+
+  /** A possible approver. */
+  public record Colleague(PersonId person, String name) {}
+
+  /**
+   * A request for approval by a manager at the agency.
+   *
+   * @param theirs whether the viewer is the approver
+   * @param answer the response that the agency proposes to give
+   * @param handedBack the manager's reason for handing it back; empty while approval is pending
+   */
+  public record Approval(
+      String writer,
+      String manager,
+      Instant at,
+      boolean theirs,
+      Optional<String> answer,
+      Optional<String> handedBack) {}
+
+  /**
+   * A saved draft answer.
+   *
+   * @param by the user who last changed it
+   * @param number its version number, incremented on each save
+   */
+  public record Saved(String field, Value value, String by, Instant at, int number) {
+    /** Returns whether the answer has a value, as opposed to having been cleared. */
+    public boolean says() {
+      return !(value instanceof Value.Text text && text.text().isBlank());
+    }
+  }
+
+  /**
+   * A submitted return.
+   *
+   * @param place the sequence number of its entry
+   * @param answer the agency's response, as text
+   * @param read when the deciding body first read it; while empty, the return can still be
+   *     withdrawn
+   */
+  public record Sent(
+      long place, String by, EventTime when, String answer, Optional<Instant> read) {}
+
+  /** Who will be able to read it once it is sent. */
+  public List<String> readers() {
+    return inCase
+        .assessment()
+        .review(at.review())
+        .map(
+            review ->
+                ReturnReaders.of(
+                    inCase.frameworks().version(review.version()).orElse(inCase.framework()),
+                    review.type(),
+                    at.step()))
+        .orElse(List.of());
+  }
+
+  /** Returns the obligation that this return fulfils. */
+  public Step.Obligation duty() {
+    return (Step.Obligation) standing.step();
+  }
+
+  /** Returns the draft answers, keyed by question. */
+  public Map<String, Value> answers() {
+    return saved.stream().filter(Saved::says).collect(Collectors.toMap(Saved::field, Saved::value));
+  }
+
+  /** Returns the version number of each draft answer, for optimistic locking. */
+  public Map<String, Integer> seen() {
+    return saved.stream().collect(Collectors.toMap(Saved::field, Saved::number));
+  }
+}

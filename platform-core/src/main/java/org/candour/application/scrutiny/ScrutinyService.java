@@ -1,0 +1,96 @@
+package org.candour.application.scrutiny;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.command.Command;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.InclusiveDateRange;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.ReadKind;
+import org.candour.engine.Engine;
+import org.candour.engine.scrutiny.ReviewFigures;
+
+/**
+ * Provides the cases of a period and audit samples to a partnership's scrutineer and business unit.
+ * Other callers get empty results. Every read is recorded in the access log.
+ */
+public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
+
+  /** The cases received in a period. */
+  public Optional<ScrutinisedCases> cases(TenantUser who, InclusiveDateRange period) {
+    return queries.find(
+        who,
+        ReadKind.COMPARISON,
+        request ->
+            request.caller().scrutinises() || request.caller().runs()
+                ? Optional.of(cases(request, period))
+                : Optional.empty());
+  }
+
+  private ScrutinisedCases cases(RequestContext request, InclusiveDateRange period) {
+    List<CaseRow> rows =
+        request.tx().cases().received(request.partnership(), period.start(), period.end());
+    Instant now = queries.now();
+    List<List<ReviewFigures>> cases =
+        request.data().storedCases(rows).stream()
+            .filter(
+                storedCase ->
+                    !Engine.access(storedCase.caseFile()).excluded().containsKey(request.person()))
+            .map(storedCase -> Engine.figures(storedCase.caseFile(), now))
+            .toList();
+    request.accessLog().logComparison(request.caller());
+    return new ScrutinisedCases(request.caller(), cases);
+  }
+
+  /** Lists the samples drawn, newest first. */
+  public Optional<List<SampleView.Row>> samples(TenantUser who) {
+    return queries.find(who, ReadKind.CASE, request -> new AuditSampler(request).all());
+  }
+
+  /**
+   * Returns the sample at a sequence number of the partnership's journal, with the result of
+   * repeating the draw. The read is recorded in the access log of each of its cases.
+   */
+  public Optional<SampleView> sample(TenantUser who, long place) {
+    return queries.find(who, ReadKind.SAMPLE, request -> new AuditSampler(request).at(place));
+  }
+
+  /** Draws a sample of cases for an audit and records it in the partnership's journal. */
+  public Outcome<SampleView> draw(
+      TenantUser who, Command.DrawSample command, CommandOptions terms) {
+    return runner.write(
+        who,
+        command,
+        terms,
+        Optional.empty(),
+        act -> {
+          AuditSampler samples = new AuditSampler(act.request());
+          if (!samples.isVisibleToCaller()) {
+            throw new RollbackException(new Outcome.NotFound<>("sample"));
+          }
+          PartnershipJournal own = PartnershipJournal.of(act.request());
+          PartnershipData.Journal after =
+              own.append(
+                  own.journal(),
+                  act.proposal(List.of(samples.draw(command))),
+                  false,
+                  act.caller().framework());
+          return new CommandRunner.Written<>(
+              samples.view(after.entries().get(after.entries().size() - 1)),
+              Integer.toString(after.entries().size()));
+        },
+        place ->
+            sample(who, Long.parseLong(place))
+                .<Outcome<SampleView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("sample")));
+  }
+}

@@ -1,0 +1,82 @@
+package org.candour.application.search;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.FileView;
+import org.candour.application.meetings.MeetingFiles;
+import org.candour.application.minutes.MinutesPart;
+import org.candour.application.minutes.MinutesReader;
+import org.candour.application.minutes.MinutesView;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.Ids;
+import org.candour.application.store.MeetingItemRow;
+import org.candour.application.store.MeetingRow;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * The minutes and files of one meeting, as far as the user may see them.
+ *
+ * @param minutes every readable version, the newest first
+ * @param caseOfItem the id of the case of each agenda item
+ * @param files including earlier versions
+ */
+public record MeetingContent(
+    MeetingRow row,
+    String bodyName,
+    List<MinutesView> minutes,
+    Map<String, String> caseOfItem,
+    List<FileView> files) {
+
+  /** Loads a meeting through the user's views of its minutes and files. */
+  public static MeetingContent load(RequestContext request, MeetingRow row) {
+    Map<String, String> caseOfItem =
+        request.tx().meetings().items(request.partnership(), row.body(), row.meeting()).stream()
+            .collect(Collectors.toMap(MeetingItemRow::item, MeetingItemRow::caseId));
+    MeetingFiles meetingFiles = new MeetingFiles(request);
+    List<JournalEntry> attached = meetingFiles.entries(row.body(), row.meeting());
+    boolean visible =
+        !attached.isEmpty() && meetingFiles.open(row.body(), row.meeting()).isPresent();
+    return new MeetingContent(
+        row,
+        request.bodyName(row.body()),
+        new MinutesReader(request).versions(row.body(), row.meeting()),
+        caseOfItem,
+        visible
+            ? allVersions(AttachmentService.files(request, Ids.ofBody(row.body()), attached))
+            : List.of());
+  }
+
+  /** These files and their earlier versions, oldest first, without those that were erased. */
+  public static List<FileView> allVersions(List<FileView> files) {
+    return files.stream()
+        .flatMap(file -> Stream.concat(Stream.of(file), file.earlier().stream()))
+        .filter(file -> file.state() != FileView.State.ERASED)
+        .sorted(Comparator.comparing(FileView::place))
+        .toList();
+  }
+
+  /** For example "Review Panel, 14 January 2026". */
+  public String title() {
+    return bodyName + ", " + LondonTime.format(row.starts().day());
+  }
+
+  /** The case that a part of the minutes is about; empty for the general parts. */
+  public Optional<String> caseOf(MinutesPart part) {
+    return Optional.ofNullable(caseOfItem.get(part.id()));
+  }
+
+  /** The parts whose notes match, in any version. */
+  public List<MinutesPart> partsMatching(Predicate<String> matcher) {
+    return minutes.stream()
+        .flatMap(version -> version.parts().stream())
+        .filter(part -> matcher.test(part.text()))
+        .toList();
+  }
+}

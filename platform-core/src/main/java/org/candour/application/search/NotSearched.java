@@ -1,0 +1,41 @@
+package org.candour.application.search;
+
+import java.util.List;
+
+/**
+ * What a search leaves out. Every result states it, so that "nothing found" is not taken for
+ * "nothing held". The wording is fixed and so reveals nothing about any case.
+ */
+public final class NotSearched {
+  private static final String ATTACHMENTS = "The contents of attached files (only their names)";
+  private static final String PRIVATE_NOTES = "Other people’s private notes";
+  private static final String DRAFT_RETURNS = "Draft returns and their files, until they are sent";
+  private static final String OTHER_MEETING_TEXT =
+      "The chair’s comments on minutes, drafts of minutes that were replaced, reasons in a"
+          + " meeting’s history, and notes on recurring tasks";
+
+  /** By the ordinary search. */
+  public static final List<String> BY_CASE_SEARCH =
+      List.of(
+          "Cases, returns, minutes and files that you do not have access to",
+          ATTACHMENTS,
+          DRAFT_RETURNS,
+          PRIVATE_NOTES,
+          OTHER_MEETING_TEXT,
+          "The partnership’s list of people");
+
+  /** By the search for a subject access request. */
+  public static final List<String> BY_SUBJECT_ACCESS =
+      List.of(
+          "Any case that is closed to the person searching by a conflict of interest, with its"
+              + " minutes and the files of meetings that discussed it",
+          "Anything that the partnership’s policy withholds from the business unit",
+          ATTACHMENTS,
+          DRAFT_RETURNS,
+          PRIVATE_NOTES,
+          OTHER_MEETING_TEXT,
+          "Who recorded an entry or attended a meeting, access logs, refused requests and emails",
+          "Anything held outside Candour");
+
+  private NotSearched() {}
+}

@@ -1,0 +1,119 @@
+package org.candour.application.search;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Ids;
+import org.candour.application.store.MeetingRow;
+import org.candour.application.store.minutes.MinutesTextRow;
+import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.MeetingRecorders;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Selects the cases and meetings that are worth searching.
+ *
+ * <p>Building a user's view is the expensive part of a search, so stored text is checked first. A
+ * candidate is never a result by itself: it counts only if the user's view matches too.
+ */
+public record SearchCandidates(RequestContext request) {
+  /** The user's access, as list queries need it. */
+  public AccessScope scope() {
+    return AccessScope.of(
+        Engine.accessProfile(
+            request.data().history(),
+            request.data().appointments(),
+            request.person(),
+            request.now()));
+  }
+
+  /** Every case that the user can open, the newest first. */
+  public List<CaseRow> accessibleCases() {
+    return request.tx().cases().accessibleTo(request.partnership(), scope());
+  }
+
+  /** The user's view of a case; empty without access, or while a declaration is outstanding. */
+  public Optional<CaseView> view(CaseRow row) {
+    // The row may come from an earlier transaction, and its tag selects the cached journal.
+    return request
+        .tx()
+        .cases()
+        .byId(request.partnership(), row.id())
+        .flatMap(request::open)
+        .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+        .filter(view -> view.toDeclare().isEmpty());
+  }
+
+  /** The ids of the cases on which one of the user's own notes matches. */
+  public Set<String> casesWithOwnNote(Predicate<String> matcher) {
+    return request.tx().search().notesBy(request.partnership(), request.person()).stream()
+        .filter(note -> matcher.test(note.content().utf8()))
+        .map(OwnNoteRow::subject)
+        .collect(Collectors.toSet());
+  }
+
+  /** The meetings whose minutes or file names may match, the newest first. */
+  public List<MeetingRow> meetings(Predicate<String> matcher) {
+    List<MinutesTextRow> drafts = request.tx().search().draftMinutes(request.partnership());
+    List<MeetingRow> meetings = new ArrayList<>();
+    for (String body : readableBodies()) {
+      Stream<String> inDrafts =
+          drafts.stream()
+              .filter(draft -> draft.body().equals(body) && matcher.test(draft.content().utf8()))
+              .map(MinutesTextRow::meeting);
+      Stream.concat(inDrafts, inJournal(body, matcher))
+          .distinct()
+          .flatMap(id -> request.tx().meetings().find(request.partnership(), body, id).stream())
+          .forEach(meetings::add);
+    }
+    meetings.sort(
+        Comparator.comparing(MeetingRow::startsAt).thenComparing(MeetingRow::meeting).reversed());
+    return meetings;
+  }
+
+  private List<String> readableBodies() {
+    Authority today =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    return request.data().history().versions().stream()
+        .flatMap(framework -> framework.bodies().keySet().stream())
+        .distinct()
+        .filter(
+            body ->
+                request.caller().scrutinises()
+                    || MeetingRecorders.includes(request.person(), body, today))
+        .toList();
+  }
+
+  private Stream<String> inJournal(String body, Predicate<String> matcher) {
+    String subject = Ids.ofBody(body);
+    if (!SearchableText.mayMatch(
+        request.tx().journals().values(request.partnership(), subject), matcher)) {
+      return Stream.empty();
+    }
+    return request.data().journal(JournalSubject.ofBody(body), subject).entries().stream()
+        .filter(entry -> SearchableText.matches(entry, matcher))
+        .flatMap(entry -> meetingOf(entry.what()).stream());
+  }
+
+  private static Optional<String> meetingOf(JournalEvent event) {
+    if (event instanceof JournalEvent.MinutesSent sent) {
+      return Optional.of(sent.meeting());
+    }
+    return event instanceof JournalEvent.MeetingFileAttached attached
+        ? Optional.of(attached.meeting())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,11 @@
+package org.candour.application.store;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import org.candour.proof.ByteString;
+
+/**
+ * A published version of a partnership's framework: the text as published, and its SHA-256 hash.
+ */
+public record StoredFramework(
+    int version, LocalDate inForceFrom, ByteString text, ByteString sha256, Instant publishedAt) {}

@@ -1,0 +1,249 @@
+package org.candour.application.subjectaccess;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.application.audittrail.PeopleHistory;
+import org.candour.application.cases.CaseView;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileView;
+import org.candour.application.minutes.MinutesPart;
+import org.candour.application.minutes.MinutesView;
+import org.candour.application.request.RequestContext;
+import org.candour.application.search.MeetingContent;
+import org.candour.application.store.CaseMeetingRow;
+import org.candour.application.store.MeetingRow;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.people.PersonRecords;
+import org.candour.engine.text.CaseEntryFormatter;
+import org.candour.engine.text.FormattedEntry;
+import org.candour.engine.text.PartnershipEntryFormatter;
+
+/** Builds the {@link HeldRecord} of a case, meeting or person from the user's own views. */
+record RecordLoader(RequestContext request) {
+  /** No framework marks a field as a person's name, so this goes by its id. */
+  private static final Pattern NAME_FIELD =
+      Pattern.compile("(.*-)?(names?|surname|known-as)(-.*)?");
+
+  /** A case with the user's own notes, and its items in the minutes of these meetings. */
+  HeldRecord ofCase(CaseView view, List<MeetingContent> meetings) {
+    List<RecordSection> sections = new ArrayList<>();
+    List<String> names = new ArrayList<>();
+    CaseEntryFormatter words = view.words();
+    for (JournalEntry entry : view.history()) {
+      List<Passage> answers = new ArrayList<>();
+      for (Field field : words.fields(entry)) {
+        Value value = entry.what().answers().getOrDefault(field.id(), new Value.Nil());
+        if (entry.what().attachedFile().isEmpty() || !field.id().equals(AttachedFile.HASH)) {
+          answers.add(passage(field, value));
+        }
+        names(field, value).forEach(names::add);
+      }
+      sections.add(section(words.of(entry), answers));
+    }
+    List<HeldRecord.Attachment> files = new ArrayList<>();
+    for (FileView file :
+        MeetingContent.allVersions(AttachmentService.files(request, view.id(), view.history()))) {
+      files.add(new HeldRecord.Attachment(new AttachmentTarget.InCase(view.reference()), file));
+    }
+    List<String> omissions = new ArrayList<>();
+    for (MeetingContent meeting : meetings) {
+      sections.addAll(minutes(meeting, Optional.of(view.id())));
+      if (meeting.caseOfItem().values().stream().allMatch(view.id()::equals)) {
+        files.addAll(attachments(meeting));
+      } else if (!meeting.files().isEmpty()) {
+        omissions.add(
+            "The files of the "
+                + meeting.title()
+                + " are not included with case "
+                + view.reference()
+                + ", because that meeting also discussed other cases.");
+      }
+    }
+    sections.addAll(ownNotes(view.id()));
+    return new HeldRecord(
+        new RecordId(RecordId.Kind.CASE, view.reference()),
+        "Case " + view.reference(),
+        CaseSubject.of(view.assessment().facts()),
+        sections,
+        files,
+        names,
+        omissions);
+  }
+
+  /** The meetings that had the case on their agenda, oldest first. */
+  List<MeetingRow> meetingsOf(String caseId) {
+    return request.tx().meetings().ofCase(request.partnership(), caseId).stream()
+        .map(CaseMeetingRow::meeting)
+        .distinct()
+        .sorted(Comparator.comparing(MeetingRow::startsAt))
+        .toList();
+  }
+
+  /** A meeting's general notes and its files. Its items belong to their cases. */
+  static HeldRecord ofMeeting(MeetingContent meeting) {
+    List<RecordSection> sections = new ArrayList<>(minutes(meeting, Optional.empty()));
+    for (FileView file : meeting.files()) {
+      sections.add(
+          new RecordSection(
+              "File attached to the meeting",
+              false,
+              LondonTime.format(file.attached()) + ". Attached by " + file.by() + ".",
+              List.of(),
+              List.of(new Passage.Answer("File name", file.name()))));
+    }
+    return new HeldRecord(
+        new RecordId(RecordId.Kind.MEETING, meeting.row().body() + "/" + meeting.row().meeting()),
+        meeting.title(),
+        CaseSubject.unknown(),
+        sections,
+        attachments(meeting),
+        List.of(),
+        List.of());
+  }
+
+  /** One record for each of the partnership's own people, from its journal. */
+  static List<HeldRecord> ofPeople(PeopleHistory history) {
+    PartnershipEntryFormatter words = history.entryFormatter();
+    List<HeldRecord> records = new ArrayList<>();
+    for (Map.Entry<PersonId, List<JournalEntry>> person :
+        PersonRecords.in(history.entries()).entries().entrySet()) {
+      String id = person.getKey().value();
+      String name = history.people().names().getOrDefault(id, id);
+      records.add(
+          new HeldRecord(
+              new RecordId(RecordId.Kind.PERSON, id),
+              "Roles and contact details of " + name,
+              new CaseSubject(List.of(name), Optional.empty()),
+              person.getValue().stream().map(words::of).map(RecordLoader::personSection).toList(),
+              List.of(),
+              List.of(),
+              List.of()));
+    }
+    return records;
+  }
+
+  private static RecordSection personSection(FormattedEntry entry) {
+    return section(
+        entry,
+        entry.answers().stream()
+            .<Passage>map(answer -> new Passage.Answer(answer.label(), answer.answer()))
+            .toList());
+  }
+
+  private static RecordSection section(FormattedEntry entry, List<Passage> answers) {
+    List<Passage> content = new ArrayList<>();
+    entry.says().forEach(sentence -> content.add(new Passage.Words(sentence)));
+    content.addAll(answers);
+    return new RecordSection(
+        "Entry " + entry.entry().place() + ": " + entry.title(),
+        true,
+        entry.when() + ". Recorded by " + entry.by() + ".",
+        entry.later().stream().<Passage>map(Passage.Words::new).toList(),
+        content);
+  }
+
+  /** A chronology or a group is a table with every row; anything else is a single answer. */
+  private static Passage passage(Field field, Value value) {
+    if (!(value.open() instanceof Value.Rows table) || table.rows().isEmpty()) {
+      return new Passage.Answer(field.label(), field.words(value));
+    }
+    List<Field> columns = columns(field, table);
+    return new Passage.Table(
+        field.label(),
+        columns.stream().map(Field::label).toList(),
+        table.rows().stream().map(row -> cells(columns, row)).toList());
+  }
+
+  /** The field's columns, then any others that were stored: nothing held may be dropped. */
+  private static List<Field> columns(Field field, Value.Rows table) {
+    Map<String, Field> columns = new LinkedHashMap<>();
+    field.parts().forEach(part -> columns.put(part.field().id(), part.field()));
+    for (Map<String, Value> row : table.rows()) {
+      for (String id : row.keySet()) {
+        columns.computeIfAbsent(
+            id, key -> new Field(key, key, Optional.empty(), FieldKind.TEXT, List.of(), true));
+      }
+    }
+    return List.copyOf(columns.values());
+  }
+
+  private static List<String> cells(List<Field> columns, Map<String, Value> row) {
+    return columns.stream()
+        .map(column -> Optional.ofNullable(row.get(column.id())).map(column::words).orElse(""))
+        .toList();
+  }
+
+  private static Stream<String> names(Field field, Value value) {
+    if (value.open() instanceof Value.Rows table) {
+      return columns(field, table).stream()
+          .flatMap(
+              column ->
+                  table.rows().stream()
+                      .flatMap(row -> Stream.ofNullable(row.get(column.id())))
+                      .flatMap(cell -> names(column, cell)));
+    }
+    return value.open() instanceof Value.Text text && NAME_FIELD.matcher(field.id()).matches()
+        ? Arrays.stream(text.text().split("[;\\n]")).map(String::strip)
+        : Stream.empty();
+  }
+
+  /** The parts about this case, or the general parts if there is none, in every version. */
+  private static List<RecordSection> minutes(MeetingContent meeting, Optional<String> caseId) {
+    List<RecordSection> sections = new ArrayList<>();
+    for (MinutesView version : meeting.minutes()) {
+      String status = version.state() == MinutesView.State.CONFIRMED ? "confirmed" : "draft";
+      String title =
+          "Minutes of the "
+              + meeting.title()
+              + " (version "
+              + version.version()
+              + ", "
+              + status
+              + ")";
+      for (MinutesPart part : version.parts()) {
+        if (meeting.caseOf(part).equals(caseId)) {
+          List<Passage> notes =
+              part.text().isEmpty() ? List.of() : List.of(new Passage.Answer("Notes", part.text()));
+          sections.add(
+              new RecordSection(title + ": " + part.title(), false, "", part.says(), notes));
+        }
+      }
+    }
+    return sections;
+  }
+
+  private static List<HeldRecord.Attachment> attachments(MeetingContent meeting) {
+    AttachmentTarget where =
+        new AttachmentTarget.AtMeeting(meeting.row().body(), meeting.row().meeting());
+    return meeting.files().stream().map(file -> new HeldRecord.Attachment(where, file)).toList();
+  }
+
+  private List<RecordSection> ownNotes(String caseId) {
+    return request.tx().ownNotes().of(request.partnership(), caseId, request.person()).stream()
+        .map(
+            note ->
+                new RecordSection(
+                    "Private note",
+                    false,
+                    LondonTime.format(note.at()) + ". Written by " + request.caller().name() + ".",
+                    List.of(),
+                    List.of(new Passage.Answer("Note", note.content().utf8()))))
+        .toList();
+  }
+}

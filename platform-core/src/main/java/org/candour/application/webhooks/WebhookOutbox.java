@@ -1,0 +1,181 @@
+package org.candour.application.webhooks;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.crypto.PartnershipKeys;
+import org.candour.application.mail.OutboxDelivery;
+import org.candour.application.request.Clocks;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Store;
+import org.candour.application.store.changes.WebhookRow;
+import org.candour.application.store.mail.OutboxRow;
+import org.candour.application.store.opening.SandboxId;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.Engine;
+
+/**
+ * Supplies due webhook messages from the outbox to the delivery job, one at a time. Each is claimed
+ * first, like an email, so that only one node delivers it.
+ */
+@ApplicationScoped
+public class WebhookOutbox {
+  private static final String LEASE = "callbacks";
+
+  private final Store store;
+  private final ReferenceDataCache policies;
+  private final InstantSource clock;
+  private final PartnershipKeys keys;
+
+  /** Required by CDI for its client proxy. */
+  @SuppressWarnings("NullAway")
+  protected WebhookOutbox() {
+    this.store = null;
+    this.policies = null;
+    this.clock = null;
+    this.keys = null;
+  }
+
+  @Inject
+  public WebhookOutbox(
+      Store store, ReferenceDataCache policies, InstantSource clock, PartnershipKeys keys) {
+    this.store = store;
+    this.policies = policies;
+    this.clock = clock;
+    this.keys = keys;
+  }
+
+  /**
+   * Acquires the delivery lease and returns the partnerships to process, in the same way as for
+   * email.
+   */
+  public List<PartnershipId> acquirePartnerships(String holder, Duration length) {
+    return sending().acquirePartnerships(LEASE, holder, length);
+  }
+
+  /** Claims the oldest due message and renders it. Empty if none is due. */
+  public Optional<WebhookMessage> next(PartnershipId partnership) {
+    Optional<Optional<WebhookMessage>> taken = claim(partnership);
+    while (taken.isPresent() && taken.get().isEmpty()) {
+      taken = claim(partnership); // that message was dropped or failed; try the next
+    }
+    return taken.flatMap(written -> written);
+  }
+
+  private Optional<Optional<WebhookMessage>> claim(PartnershipId partnership) {
+    return store.inTransactionWithRetry(
+        tx -> {
+          Instant now = Clocks.now(clock, partnership, tx);
+          if (SandboxId.isSandbox(partnership)) {
+            return Optional.<Optional<WebhookMessage>>empty();
+          }
+          Optional<OutboxRow> row =
+              tx.outbox().claimWebhookDelivery(partnership, now, now.plus(OutboxDelivery.CLAIM));
+          return row.isEmpty()
+              ? Optional.<Optional<WebhookMessage>>empty()
+              : Optional.of(
+                  render(
+                      row.get(),
+                      new PartnershipData(partnership, tx, policies, now),
+                      partnership,
+                      tx,
+                      now));
+        });
+  }
+
+  private Optional<WebhookMessage> render(
+      OutboxRow row, PartnershipData data, PartnershipId partnership, Store.Tx tx, Instant now) {
+    Optional<WebhookRow> callback =
+        tx.webhooks().all(partnership).stream()
+            .filter(webhookRow -> webhookRow.id().equals(row.callback()))
+            .findFirst();
+    Optional<RecordedChange> told =
+        callback.flatMap(webhookRow -> visibleChange(row, webhookRow, data, partnership, tx, now));
+    Optional<WebhookCipher.Decrypted> opened =
+        callback.flatMap(
+            webhookRow ->
+                new WebhookCipher(keys, partnership, webhookRow.id()).decrypt(webhookRow, now));
+    if (told.isEmpty()) {
+      tx.outbox().end(partnership, List.of(row.id()), OutboxRow.State.DROPPED, "", now);
+    } else if (opened.isEmpty()) {
+      tx.outbox()
+          .end(partnership, List.of(row.id()), OutboxRow.State.FAILED, WebhookFailure.SEALED, now);
+    }
+    return told.flatMap(
+        recordedChange ->
+            opened.map(
+                to ->
+                    new WebhookMessage(
+                        partnership,
+                        row.callback(),
+                        row.mail(),
+                        to.address(),
+                        to.secrets(),
+                        row.kind(),
+                        recordedChange.at(),
+                        recordedChange.reference())));
+  }
+
+  /** The time a change was recorded, and its case. */
+  private record RecordedChange(Instant at, Optional<String> reference) {}
+
+  /** Returns empty if the user who registered the webhook no longer has access to the case. */
+  private static Optional<RecordedChange> visibleChange(
+      OutboxRow row,
+      WebhookRow callback,
+      PartnershipData data,
+      PartnershipId partnership,
+      Store.Tx tx,
+      Instant now) {
+    if (row.kind().equals(WebhookService.INITIAL_MESSAGE_KIND)) {
+      return Optional.of(new RecordedChange(callback.setAt(), Optional.empty()));
+    }
+    Optional<CaseRow> caseRow = tx.cases().byId(partnership, row.subject());
+    Optional<PartnershipData.Loaded> file =
+        caseRow
+            .map(found -> data.caseFile(found, now))
+            .filter(
+                found ->
+                    Engine.checkAccess(found.caseFile(), found.assessment(), callback.person())
+                        .open());
+    return file.stream()
+        .flatMap(found -> found.journal().entries().stream())
+        .filter(entry -> Long.toString(entry.place()).equals(row.occurrence()))
+        .findFirst()
+        .map(
+            entry -> new RecordedChange(entry.stamp().recorded(), caseRow.map(CaseRow::reference)));
+  }
+
+  /** Marks a message as accepted by the receiver. */
+  public void markSent(WebhookMessage change) {
+    sending().markSent(change.partnership(), change.id());
+  }
+
+  /**
+   * Records a failed delivery. A transient failure is retried. If it affects the whole endpoint,
+   * that webhook's other messages are paused until the retry.
+   */
+  public void markFailed(WebhookMessage change, WebhookFailure why) {
+    PartnershipId partnership = change.partnership();
+    sending()
+        .markFailed(partnership, change.id(), why.code(), why.last())
+        .filter(next -> why.lasting())
+        .ifPresent(
+            next ->
+                store.inTransactionWithRetry(
+                    tx -> {
+                      tx.outbox().pause(partnership, change.callback(), next);
+                      return next;
+                    }));
+  }
+
+  private OutboxDelivery sending() {
+    return new OutboxDelivery(store, clock);
+  }
+}

@@ -1,0 +1,153 @@
+package org.candour.application.worklist;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.search.SearchResults;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Queries for the work list, case list and meeting list. Results are empty for a user with no role
+ * in the partnership.
+ */
+public record ListService(QueryRunner queries) {
+
+  /** Returns a page of the work list, earliest deadline first. */
+  public ListRows.Work work(TenantUser who, boolean mineOnly, int page) {
+    return queries
+        .read(who, request -> new WorkListQueries(request).work(mineOnly, page))
+        .orElseGet(WorkListQueries::emptyWork);
+  }
+
+  /**
+   * Returns a page of the work list with capped counts: above the cap, it reports only that there
+   * are more.
+   */
+  public ListRows.Work workCapped(TenantUser who, boolean mineOnly, int page) {
+    return queries
+        .read(who, request -> new WorkListQueries(request).capped(mineOnly, page))
+        .orElseGet(WorkListQueries::emptyWork);
+  }
+
+  /**
+   * Returns a page of the filtered work list, including the caller's personal items. Counts are
+   * capped.
+   */
+  public ListRows.Work work(TenantUser who, ListRows.WorkFilter which, int page) {
+    return queries
+        .read(who, request -> WorkListPageBuilder.of(request, which).work(page))
+        .orElseGet(WorkListQueries::emptyWork);
+  }
+
+  /** What these owe now in any case, by the codes of owners; the soonest first. */
+  public List<ListRows.WorkRow> owedBy(TenantUser who, Set<String> owners) {
+    return queries
+        .read(who, request -> new WorkListQueries(request).owedBy(owners))
+        .orElse(List.of());
+  }
+
+  /** What is due and has nobody to do it, the soonest first. */
+  public List<ListRows.WorkRow> unassignedWork(TenantUser who) {
+    return queries.read(who, request -> new UnassignedWorkQuery(request).due()).orElse(List.of());
+  }
+
+  /**
+   * Returns the seats and deadlines that are left without a holder by the end of an appointment.
+   *
+   * @param day the first day without the appointment
+   */
+  public ListRows.LeftVacant leftVacantBy(TenantUser who, Appointment appointment, LocalDate day) {
+    return queries
+        .read(who, request -> new UnassignedWorkQuery(request).leftVacantBy(appointment, day))
+        .orElseGet(() -> new ListRows.LeftVacant(List.of(), List.of()));
+  }
+
+  /**
+   * Returns the cases, among those the caller can access, whose subject appears to be the person
+   * named in the facts.
+   */
+  public List<ListRows.CaseRow> referredBefore(TenantUser who, Facts facts) {
+    return new CaseSearch(queries, who).about(CaseSubject.of(facts));
+  }
+
+  /** Looks cases up by reference or, failing that, searches names and text. */
+  public SearchResults search(TenantUser who, String text, int page) {
+    return queries
+        .read(who, request -> new WorkListQueries(request).lookUp(text, page))
+        .orElseGet(() -> Optional.of(WorkListQueries.noCases()))
+        .map(SearchResults::listing)
+        .orElseGet(() -> new CaseSearch(queries, who).search(text, page));
+  }
+
+  /** The cases that {@link #search} finds. */
+  public ListRows.Page<ListRows.CaseRow> find(TenantUser who, String text, int page) {
+    return search(who, text, page).cases();
+  }
+
+  /** Returns the cases whose reference starts with the text, newest first. */
+  public ListRows.Page<ListRows.CaseRow> cases(TenantUser who, String text, int page) {
+    return queries
+        .read(who, request -> new WorkListQueries(request).cases(text, page))
+        .orElseGet(WorkListQueries::noCases);
+  }
+
+  /** Returns a page of cases together with a cursor for reading later changes. */
+  public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
+      TenantUser who, String text, int page) {
+    return queries
+        .read(who, request -> new WorkListQueries(request).casesWithCursor(text, page))
+        .orElseGet(() -> new ListRows.WithCursor<>(WorkListQueries.noCases(), "0", false));
+  }
+
+  /**
+   * Returns the cases that changed since a cursor was issued. No change is missed: concurrent
+   * writes are returned with the next cursor.
+   */
+  public ListRows.WithCursor<List<ListRows.CaseRow>> changed(TenantUser who, ChangeCursor since) {
+    if (queries.resolveCaller(who).isPresent()) {
+      boolean more = true;
+      while (more) {
+        more =
+            queries
+                .store()
+                .inTransactionWithRetry(tx -> tx.changes().assignNumbers(who.partnership()));
+      }
+    }
+    return queries
+        .read(who, request -> new WorkListQueries(request).changed(since))
+        .orElseGet(() -> new ListRows.WithCursor<>(List.of(), "0", false));
+  }
+
+  /**
+   * Exports cases as a spreadsheet.
+   *
+   * @param text the prefix of the case references; empty matches all
+   * @param found the references of cases found by another search; empty means all
+   */
+  public SpreadsheetDownload casesFile(TenantUser who, String text, List<String> found) {
+    return new SpreadsheetDownload(
+        "cases-" + today(), new CaseListExport(queries, who, text, found));
+  }
+
+  /** Exports deadlines as a spreadsheet, both in cases and outside them. */
+  public SpreadsheetDownload dueFile(TenantUser who, ListRows.WorkFilter which) {
+    return new SpreadsheetDownload("deadlines-" + today(), new DeadlineExport(queries, who, which));
+  }
+
+  private LocalDate today() {
+    return LondonTime.dayOf(queries.now());
+  }
+
+  /** Returns the meetings of the past month and the coming year. */
+  public List<ListRows.MeetingRow> meetings(TenantUser who) {
+    return queries.read(who, request -> new WorkListQueries(request).meetings()).orElse(List.of());
+  }
+}

@@ -1,0 +1,206 @@
+package org.candour.application.worklist;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.candour.application.actions.AssignedActionQuery;
+import org.candour.application.notes.NoteService;
+import org.candour.application.notes.PrivateTask;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.ListRows.Task;
+import org.candour.application.request.ListRows.WorkFilter.Due;
+import org.candour.application.request.ListRows.WorkRow;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseFilter;
+import org.candour.application.store.DueFilter;
+import org.candour.application.store.DueItem;
+import org.candour.application.store.actions.ActionItem;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Builds the work list page. Merges case deadlines with the caller's post-review actions and own
+ * tasks into one list ordered by due date.
+ *
+ * @param mine the owner codes under which the caller is responsible for work
+ * @param own the caller's personal items, earliest first
+ */
+record WorkListPageBuilder(
+    WorkListQueries lists, ListRows.WorkFilter which, Set<String> mine, List<LazyRow> own) {
+
+  /**
+   * A row with a lazily loaded display form, because an action's text has to be read from its case.
+   */
+  private record LazyRow(WorkRow row, Supplier<WorkRow> shown) {
+    static LazyRow of(WorkRow row) {
+      return new LazyRow(row, () -> row);
+    }
+  }
+
+  static WorkListPageBuilder of(RequestContext request, ListRows.WorkFilter which) {
+    WorkListQueries lists = new WorkListQueries(request);
+    AssignedActionQuery actions = new AssignedActionQuery(request);
+    return new WorkListPageBuilder(
+        lists,
+        which,
+        lists.callerOwnerCodes(),
+        Stream.concat(
+                actions.all().stream()
+                    .map(
+                        item ->
+                            new LazyRow(
+                                row(item, item.row().action(), "", request.now()),
+                                () -> displayRow(item, actions))),
+                NoteService.tasks(request).stream()
+                    .map(
+                        task ->
+                            new LazyRow(
+                                row(task, "", request.now()), () -> displayRow(task, request))))
+            .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
+            .toList());
+  }
+
+  private static WorkRow displayRow(ActionItem item, AssignedActionQuery actions) {
+    RequestContext request = actions.request();
+    return actions
+        .summarise(item)
+        .map(
+            summary -> row(item, summary.what(), initials(request, summary.about()), request.now()))
+        .orElseGet(() -> row(item, "An action", "", request.now()));
+  }
+
+  private static WorkRow row(ActionItem item, String what, String initials, Instant now) {
+    boolean waits = item.row().state().waits();
+    Instant end = LondonTime.endOf(item.row().by());
+    return row(
+            item.reference(),
+            waits ? "Look at what was reported: " + what : what,
+            "Action after a review",
+            end,
+            !waits && !now.isBefore(end),
+            new Task(Task.Kind.ACTION, Optional.empty(), item.row().action(), initials))
+        .withStatus(waits ? Optional.of(item.row().state().words()) : Optional.empty());
+  }
+
+  private static WorkRow displayRow(PrivateTask task, RequestContext request) {
+    return row(
+        task,
+        request
+            .data()
+            .caseOf(task.reference())
+            .map(caseRow -> initials(request, caseRow.about()))
+            .orElse(""),
+        request.now());
+  }
+
+  private static WorkRow row(PrivateTask task, String initials, Instant now) {
+    Instant end = LondonTime.endOf(task.note().by().orElseThrow());
+    return row(
+        task.reference(),
+        task.note().name(),
+        "A task that you set yourself",
+        end,
+        !now.isBefore(end),
+        new Task(Task.Kind.OWN, Optional.empty(), task.note().id(), initials));
+  }
+
+  private static WorkRow row(
+      String reference, String what, String kind, Instant end, boolean overdue, Task task) {
+    return new WorkRow(reference, "Case " + reference, what, "", kind, end, overdue, true).of(task);
+  }
+
+  private static String initials(RequestContext request, CaseSubject who) {
+    return WorkRowMapper.initials(request, who);
+  }
+
+  private RequestContext request() {
+    return lists.request();
+  }
+
+  ListRows.Work work(int number) {
+    AccessScope to = lists.to();
+    return lists.work(
+        new ListRows.Counts(
+            request()
+                .tx()
+                .cases()
+                .countUpTo(
+                    request().partnership(),
+                    to,
+                    CaseFilter.status("open"),
+                    ListRows.COUNT_CAP + 1L),
+            count(to, Due.OVERDUE, ListRows.COUNT_CAP) + own(Due.OVERDUE).size(),
+            count(to, Due.WEEK, ListRows.COUNT_CAP) + own(Due.WEEK).size()),
+        page(to, number));
+  }
+
+  /** Returns all the caller's personal items in display form. */
+  List<WorkRow> personalRows() {
+    return own(which.due()).stream().map(lazyRow -> lazyRow.shown().get()).toList();
+  }
+
+  private List<LazyRow> own(Due due) {
+    Instant soon = request().now().plus(WorkListQueries.SOON);
+    return own.stream()
+        .filter(
+            lazyRow ->
+                switch (due) {
+                  case ALL -> true;
+                  case OVERDUE -> lazyRow.row().overdue();
+                  case WEEK -> !lazyRow.row().overdue() && lazyRow.row().dueBefore().isBefore(soon);
+                })
+        .toList();
+  }
+
+  /** Counts up to {@code most + 1}, which signals that there are more. */
+  private long count(AccessScope to, Due due, long most) {
+    DueFilter wanted = lists.dueFilter(new ListRows.WorkFilter(which.mine(), due), mine);
+    return request().tx().dueDates().countUpTo(request().partnership(), to, wanted, most + 1);
+  }
+
+  /**
+   * Reads only the stored rows that can appear on the page: one page, plus one extra row for each
+   * personal item that might sort before it.
+   */
+  private ListRows.Page<WorkRow> page(AccessScope to, int number) {
+    List<LazyRow> others = own(which.due());
+    long from = (number - 1L) * DueItem.PAGE;
+    long start = Math.max(0, from - others.size());
+    WorkRowMapper rows = new WorkRowMapper(request(), mine);
+    List<LazyRow> due =
+        request()
+            .tx()
+            .dueDates()
+            .next(
+                request().partnership(),
+                to,
+                lists.dueFilter(which, mine),
+                start,
+                (int) (from - start) + DueItem.PAGE)
+            .stream()
+            .map(item -> LazyRow.of(rows.of(item)))
+            .toList();
+    Instant first = start == 0 || due.isEmpty() ? Instant.MIN : due.get(0).row().dueBefore();
+    List<LazyRow> later =
+        others.stream().filter(lazyRow -> !lazyRow.row().dueBefore().isBefore(first)).toList();
+    long most = Math.max(ListRows.COUNT_CAP, from + 2L * DueItem.PAGE);
+    long counted = count(to, which.due(), most);
+    return new ListRows.Page<>(
+        Stream.concat(due.stream(), later.stream())
+            .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
+            .skip(from - start - (others.size() - later.size()))
+            .limit(DueItem.PAGE)
+            .sorted(Comparator.comparing(lazyRow -> !lazyRow.row().overdue()))
+            .map(lazyRow -> lazyRow.shown().get())
+            .toList(),
+        number,
+        DueItem.PAGE,
+        Math.min(counted, most) + others.size(),
+        counted > most);
+  }
+}

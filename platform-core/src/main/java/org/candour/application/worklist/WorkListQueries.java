@@ -1,0 +1,353 @@
+package org.candour.application.worklist;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.policy.PolicyApprovers;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.RequestContext;
+import org.candour.application.search.SearchCandidates;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseFilter;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.DueFilter;
+import org.candour.application.store.DueItem;
+import org.candour.application.store.PageOfCases;
+import org.candour.application.store.Store;
+import org.candour.application.store.Store.ChangedCases;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Builds the list pages from projections, with one SQL statement per list regardless of the number
+ * of cases.
+ */
+public record WorkListQueries(RequestContext request) {
+  private static final Duration BACK = Duration.ofDays(31);
+
+  /** How far ahead a deadline counts as due soon. */
+  static final Duration SOON = Duration.ofDays(7);
+
+  private static final Duration AHEAD = Duration.ofDays(366);
+
+  private PartnershipId partnership() {
+    return request.partnership();
+  }
+
+  static ListRows.Work emptyWork() {
+    return new ListRows.Work(
+        new ListRows.Counts(0, 0, 0),
+        new ListRows.Page<>(List.of(), 1, DueItem.PAGE, 0),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  static ListRows.Page<ListRows.CaseRow> noCases() {
+    return new ListRows.Page<>(List.of(), 1, PageOfCases.SIZE, 0);
+  }
+
+  /** Returns the work list for API clients. The counts cover all users' work and are exact. */
+  ListRows.Work work(boolean mineOnly, int page) {
+    Set<String> ownerCodes = callerOwnerCodes();
+    WorkRowMapper rows = new WorkRowMapper(request, ownerCodes);
+    AccessScope to = to();
+    DueFilter wanted =
+        dueFilter(new ListRows.WorkFilter(mineOnly, ListRows.WorkFilter.Due.ALL), ownerCodes);
+    return work(
+        new ListRows.Counts(
+            request.tx().cases().list(partnership(), to, CaseFilter.status("open"), 1).total(),
+            request.tx().dueDates().count(partnership(), to, DueFilter.overdueAt(request.now())),
+            request.tx().dueDates().count(partnership(), to, soon())),
+        new ListRows.Page<>(
+            request.tx().dueDates().list(partnership(), to, wanted, page).stream()
+                .map(rows::of)
+                .toList(),
+            page,
+            DueItem.PAGE,
+            request.tx().dueDates().count(partnership(), to, wanted)));
+  }
+
+  /**
+   * Returns the work list with capped counts, so that the query time does not grow with the data.
+   */
+  ListRows.Work capped(boolean mineOnly, int page) {
+    Set<String> ownerCodes = callerOwnerCodes();
+    WorkRowMapper rows = new WorkRowMapper(request, ownerCodes);
+    AccessScope to = to();
+    DueFilter wanted =
+        dueFilter(new ListRows.WorkFilter(mineOnly, ListRows.WorkFilter.Due.ALL), ownerCodes);
+    Store.DueDates due = request.tx().dueDates();
+    long most = Math.max(ListRows.COUNT_CAP, (page + 1L) * DueItem.PAGE);
+    long counted = due.countUpTo(partnership(), to, wanted, most + 1);
+    return work(
+        new ListRows.Counts(
+            request
+                .tx()
+                .cases()
+                .countUpTo(partnership(), to, CaseFilter.status("open"), ListRows.COUNT_CAP + 1L),
+            due.countUpTo(
+                partnership(), to, DueFilter.overdueAt(request.now()), ListRows.COUNT_CAP + 1L),
+            due.countUpTo(partnership(), to, soon(), ListRows.COUNT_CAP + 1L)),
+        new ListRows.Page<>(
+            due.list(partnership(), to, wanted, page).stream().map(rows::of).toList(),
+            page,
+            DueItem.PAGE,
+            Math.min(counted, most),
+            counted > most));
+  }
+
+  /** Assembles the work list from the given counts and deadlines. */
+  ListRows.Work work(ListRows.Counts counts, ListRows.Page<ListRows.WorkRow> due) {
+    return new ListRows.Work(
+        counts,
+        due,
+        meetings().stream()
+            .filter(m -> !m.startsAt().last().isBefore(request.now()))
+            .limit(5)
+            .toList(),
+        request.caller().runs() ? requests(to()) : List.of(),
+        new PendingConfirmationQuery(request).all(),
+        new PolicyApprovers(request).toApprove());
+  }
+
+  DueFilter dueFilter(ListRows.WorkFilter which, Set<String> ownerCodes) {
+    DueFilter due =
+        switch (which.due()) {
+          case ALL -> DueFilter.all();
+          case OVERDUE -> DueFilter.overdueAt(request.now());
+          case WEEK -> soon();
+        };
+    return which.mine() ? due.owedBy(ownerCodes) : due;
+  }
+
+  /**
+   * Returns the next batch of deadlines from an instant onwards.
+   *
+   * @param since empty to start at the earliest
+   * @param before the number of matching rows to skip
+   */
+  List<ListRows.WorkRow> next(
+      ListRows.WorkFilter which, Optional<Instant> since, long before, int most) {
+    Set<String> ownerCodes = callerOwnerCodes();
+    WorkRowMapper rows = new WorkRowMapper(request, ownerCodes);
+    DueFilter all = dueFilter(which, ownerCodes);
+    return request
+        .tx()
+        .dueDates()
+        .next(partnership(), to(), since.map(all::since).orElse(all), before, most)
+        .stream()
+        .map(rows::of)
+        .toList();
+  }
+
+  List<ListRows.WorkRow> owedBy(Set<String> owners) {
+    WorkRowMapper rows = new WorkRowMapper(request, Set.of());
+    return request
+        .tx()
+        .dueDates()
+        .next(partnership(), to(), DueFilter.all().owedBy(owners), 0, Integer.MAX_VALUE)
+        .stream()
+        .map(rows::of)
+        .toList();
+  }
+
+  /** Returns the caller's access scope. */
+  public AccessScope to() {
+    AccessScope to = new SearchCandidates(request).scope();
+    return to.everyCase() ? to : to.owing(callerOwnerCodes());
+  }
+
+  private List<ListRows.RequestRow> requests(AccessScope to) {
+    Map<String, String> names = request.data().names();
+    return request
+        .tx()
+        .parties()
+        .pendingAccessRequests(partnership(), to, Integer.MAX_VALUE)
+        .stream()
+        .map(
+            row ->
+                new ListRows.RequestRow(
+                    row.caseReference(),
+                    names.getOrDefault(row.person().value(), row.person().value()),
+                    new AtInstant(row.askedAt())))
+        .toList();
+  }
+
+  DueFilter soon() {
+    return DueFilter.between(Optional.of(request.now()), Optional.of(request.now().plus(SOON)));
+  }
+
+  /**
+   * Returns the owner codes under which the caller is responsible for work: their agencies, and
+   * every owner in any framework version that they act for today.
+   */
+  public Set<String> callerOwnerCodes() {
+    Owner.ResolutionContext seats =
+        request
+            .caller()
+            .framework()
+            .seats(request.data().appointments().at(request.now()), Facts.none());
+    LocalDate today = LondonTime.dayOf(request.now());
+    Set<String> ownerCodes = new HashSet<>();
+    request.caller().agencies().forEach(a -> ownerCodes.add("agency:" + a));
+    if (request.caller().runs()) {
+      ownerCodes.add(JournalWriter.UNIT);
+    }
+    request.data().history().versions().stream()
+        .flatMap(
+            version ->
+                Stream.concat(
+                    recurringOwners(version),
+                    version.pathways().stream()
+                        .flatMap(type -> type.steps().stream())
+                        .map(Step::owner)))
+        .distinct() // most steps share a few owners
+        .filter(owner -> owner.isHeldBy(request.person(), today, seats))
+        .forEach(owner -> ownerCodes.add(owner.code()));
+    return ownerCodes;
+  }
+
+  /** Returns the owners of recurring duties and meetings outside any review. */
+  private static Stream<Owner> recurringOwners(Framework framework) {
+    return Stream.concat(
+        framework.duties().values().stream().map(RecurringDuty::owner),
+        framework.bodies().values().stream()
+            .filter(constitution -> !constitution.meetings().isEmpty())
+            .map(
+                constitution ->
+                    new Owner.OfBody(constitution.body().id(), constitution.body().name())));
+  }
+
+  private CaseFilter byReference(String text) {
+    return text.isBlank()
+        ? CaseFilter.all()
+        : new CaseFilter(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(request.data().normaliseReference(text)));
+  }
+
+  /**
+   * A batch of cases, newest first.
+   *
+   * @param last the id of the last case in the batch
+   */
+  record CaseBatch(List<ListRows.CaseRow> rows, String last) {}
+
+  /** Returns the cases older than the one with the given id, or the newest if the id is empty. */
+  CaseBatch older(String text, String id, int most) {
+    List<CaseRow> rows =
+        request.tx().cases().older(partnership(), to(), byReference(text), id, most);
+    return new CaseBatch(
+        rows(rows, Map.of()), rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
+  }
+
+  ListRows.Page<ListRows.CaseRow> cases(String text, int page) {
+    PageOfCases rows = request.tx().cases().list(partnership(), to(), byReference(text), page);
+    return new ListRows.Page<>(
+        rows(rows.rows(), Map.of()), rows.number(), PageOfCases.SIZE, rows.total());
+  }
+
+  /** The maximum number of changed cases in one response. */
+  private static final int MAX_CHANGES = 100;
+
+  ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(String text, int page) {
+    ChangedCases newest = request.tx().changes().newest(partnership());
+    return new ListRows.WithCursor<>(
+        cases(text, page), ChangeCursor.at(newest.upTo(), to(), newest.began()).encode(), false);
+  }
+
+  ListRows.WithCursor<List<ListRows.CaseRow>> changed(ChangeCursor since) {
+    AccessScope to = to();
+    ChangeCursor today =
+        ChangeCursor.at(0, to, request.tx().changes().newest(partnership()).began());
+    ChangedCases changed =
+        request.tx().changes().since(partnership(), to, since.resumeFrom(today), MAX_CHANGES);
+    return new ListRows.WithCursor<>(
+        rows(changed.rows(), Map.of()),
+        ChangeCursor.at(changed.upTo(), to, changed.began()).encode(),
+        changed.more());
+  }
+
+  /** The cases whose reference begins with the text; empty if the text is to be searched for. */
+  Optional<ListRows.Page<ListRows.CaseRow>> lookUp(String text, int page) {
+    return Optional.of(cases(text, page))
+        .filter(rows -> rows.total() > 0 || text.isBlank() || request.data().isReference(text));
+  }
+
+  /**
+   * Converts cases to list rows, each with the next deadline that the user may see.
+   *
+   * @param found what a search matched, by case id
+   */
+  List<ListRows.CaseRow> rows(List<CaseRow> cases, Map<String, ListRows.Found> found) {
+    boolean seesAll = request.caller().maySeeAccessLog();
+    Map<String, Instant> visible =
+        seesAll
+            ? Map.of()
+            : request
+                .tx()
+                .dueDates()
+                .earliest(partnership(), to(), cases.stream().map(CaseRow::id).toList());
+    return cases.stream()
+        .map(
+            row ->
+                row(
+                    row,
+                    seesAll ? row.nextDueAt() : Optional.ofNullable(visible.get(row.id())),
+                    Optional.ofNullable(found.get(row.id()))))
+        .toList();
+  }
+
+  private ListRows.CaseRow row(
+      CaseRow row, Optional<Instant> nextDue, Optional<ListRows.Found> found) {
+    String type =
+        Optional.ofNullable(request.caller().framework().reviews().get(row.kind()))
+            .map(ReviewType::name)
+            .orElse(
+                row.kind().equals(JournalWriter.NO_REVIEW) ? "No review has begun" : row.kind());
+    return new ListRows.CaseRow(
+        row.reference(),
+        "Case " + row.reference(),
+        type,
+        row.status(),
+        new AtInstant(row.openedAt()),
+        nextDue,
+        WorkRowMapper.initials(request, row.about()),
+        found);
+  }
+
+  List<ListRows.MeetingRow> meetings() {
+    return request
+        .tx()
+        .meetings()
+        .between(partnership(), to(), request.now().minus(BACK), request.now().plus(AHEAD))
+        .stream()
+        .filter(m -> !m.calledOff())
+        .map(
+            m ->
+                new ListRows.MeetingRow(
+                    m.body(),
+                    request.bodyName(m.body()),
+                    m.meeting(),
+                    m.starts(),
+                    m.items(),
+                    request.data().calendar().closed(LondonTime.dayOf(m.startsAt()))))
+        .toList();
+  }
+}

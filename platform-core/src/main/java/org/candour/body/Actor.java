@@ -1,9 +1,0 @@
-package org.candour.body;
-
-import org.candour.tenancy.PersonId;
-
-/**
- * The person who performs an action and the capacity in which they act: a post, a seat or a role in
- * the partnership's team.
- */
-public record Actor(PersonId person, String capacity) {}

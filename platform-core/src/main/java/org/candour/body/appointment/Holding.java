@@ -1,4 +1,0 @@
-package org.candour.body.appointment;
-
-/** The role that an appointment gives a person. */
-public sealed interface Holding permits HoldsPost, HoldsSeat, Deputises, WorksFor {}

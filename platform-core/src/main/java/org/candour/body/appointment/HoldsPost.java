@@ -1,4 +1,0 @@
-package org.candour.body.appointment;
-
-/** Appointment to a post, and so to every seat that the post carries. */
-public record HoldsPost(String post) implements Holding {}

@@ -1,4 +1,0 @@
-package org.candour.body.appointment;
-
-/** Appointment as the named member for a seat. */
-public record HoldsSeat(String body, String seat) implements Holding {}

@@ -1,4 +1,0 @@
-package org.candour.body.appointment;
-
-/** Membership of an agency's staff. It gives no seat. */
-public record WorksFor(String agency) implements Holding {}

@@ -1,5 +1,0 @@
-/** Appointments: who holds which post or seat, for which agency and over which dates. */
-@NullMarked
-package org.candour.body.appointment;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Frequency rules for recurring meetings and duties, and the occurrences they require. */
-@NullMarked
-package org.candour.body.frequency;
-
-import org.jspecify.annotations.NullMarked;

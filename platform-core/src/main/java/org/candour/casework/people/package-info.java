@@ -1,5 +1,0 @@
-/** A partnership's people and their appointments, recorded in the partnership's own journal. */
-@NullMarked
-package org.candour.casework.people;
-
-import org.jspecify.annotations.NullMarked;

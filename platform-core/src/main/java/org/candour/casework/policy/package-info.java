@@ -1,5 +1,0 @@
-/** How a partnership changes its policy: drafts, approval and published versions. */
-@NullMarked
-package org.candour.casework.policy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package org.candour.casework.request;
-
-import org.candour.engine.progress.CaseFile;
-
-/** A case's reference with its engine input, for queries that span several cases. */
-public record StoredCase(String reference, CaseFile caseFile) {}

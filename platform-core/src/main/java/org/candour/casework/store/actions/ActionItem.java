@@ -1,4 +1,0 @@
-package org.candour.casework.store.actions;
-
-/** An action in a cross-case list, with its case reference. */
-public record ActionItem(String reference, ActionRow row) {}

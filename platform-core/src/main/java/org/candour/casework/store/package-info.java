@@ -1,8 +1,0 @@
-/**
- * Repository interfaces and their row types. They deal in bytes and identifiers and do not
- * interpret the content of entries.
- */
-@NullMarked
-package org.candour.casework.store;
-
-import org.jspecify.annotations.NullMarked;

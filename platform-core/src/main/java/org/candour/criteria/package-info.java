@@ -1,8 +1,0 @@
-/**
- * Typed facts, and criteria trees evaluated in three-valued logic. Depends only on the domain's
- * time and rule types.
- */
-@NullMarked
-package org.candour.criteria;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,218 @@
+package org.candour.document.pdf;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.document.pdf.Booklet.Body;
+import org.candour.document.pdf.Booklet.Part;
+import org.candour.document.pdf.Booklet.Place;
+import org.candour.document.pdf.Booklet.UnprintableReason;
+
+/**
+ * The HTML from which pages are laid out. Attached files get empty pages, on which they are drawn
+ * afterwards.
+ *
+ * @param marking the protective marking, on every page
+ */
+record BookletHtmlBuilder(String title, String marking, Typeface face) {
+  /** The start of a placeholder link to a part, whose pages are in another segment. */
+  static final String PART_LINK = "part://";
+
+  /**
+   * The byte order mark. It is invisible, arrives with pasted text and is not allowed in an
+   * accessible PDF.
+   */
+  private static final int BYTE_ORDER_MARK = 0xfeff;
+
+  private static final String STYLES =
+      """
+      @page { size: A4; margin: 22mm 18mm 20mm 18mm;
+        @top-center { content: {marking}; font-family: Booklet; font-size: 9pt; font-weight: bold } }
+      @page lying { size: A4 landscape }
+      html, body { font-family: Booklet; font-size: 10.5pt; line-height: 1.4; margin: 0 }
+      h1 { font-size: 22pt; margin: 30mm 0 8mm 0; line-height: 1.2 }
+      h1.paper { font-size: 18pt; margin: 0 0 5mm 0 }
+      h2.heading { margin-top: 8mm; page-break-after: avoid }
+      h2 { font-size: 15pt; margin: 0 0 2mm 0; line-height: 1.2 }
+      .question { font-size: 11pt; margin: 5mm 0 1mm 0; line-height: 1.4; page-break-after: avoid }
+      p { margin: 0 0 2mm 0; white-space: pre-wrap; word-wrap: break-word }
+      ul { margin: 0 0 2mm 0; padding: 0 0 0 5mm }
+      li { white-space: pre-wrap; word-wrap: break-word }
+      a { color: black; text-decoration: none }
+      .sheet, .contents { page-break-before: always }
+      .lying { page: lying }
+      .sheet p { font-size: 9pt; margin: 0 }
+      .sheet h2 { font-size: 11pt; margin: 0 }
+      .from { color: #444 }
+      table { width: 100%; border-collapse: collapse; -fs-table-paginate: paginate }
+      th, td { text-align: left; vertical-align: top; padding: 1.2mm 2mm 1.2mm 0;
+        border-bottom: 0.5pt solid #999; word-wrap: break-word; white-space: pre-wrap }
+      tr { page-break-inside: avoid }
+      .entries { table-layout: fixed }
+      .entries th, .entries td { font-size: 9pt; box-sizing: border-box }
+      .number { text-align: right; width: 14mm; padding-right: 0 }
+      """;
+
+  /** A complete HTML document with this body. */
+  String document(String body) {
+    return "<html lang=\"en-GB\"><head><title>"
+        + escape(title)
+        + "</title><meta name=\"description\" content=\""
+        + escape(title)
+        + "\"/><style>"
+        + STYLES.replace("{marking}", cssString(marking))
+        + "</style></head><body>"
+        + body
+        + "</body></html>";
+  }
+
+  /** The heading of a paper that has no cover. */
+  String opening(GeneratedPaper paper) {
+    return "<h1 class=\"paper\">" + escape(paper.title()) + "</h1>" + warning(paper.says(), "it");
+  }
+
+  /** The heading of a part. */
+  String opening(Part part) {
+    StringBuilder out = new StringBuilder("<h2>").append(escape(part.title())).append("</h2>");
+    if (!part.from().isEmpty()) {
+      out.append("<p class=\"from\">").append(escape(part.from())).append("</p>");
+    }
+    if (part.body() instanceof Body.Written written) {
+      out.append(warning(written.passages(), "this part"));
+    } else if (part.body() instanceof Body.Missing missing) {
+      out.append("<p>").append(escape(missing.why())).append("</p>");
+    }
+    return out.toString();
+  }
+
+  private String warning(List<Passage> passages, String what) {
+    return passages.stream().flatMap(BookletHtmlBuilder::texts).allMatch(face::canRender)
+        ? ""
+        : "<p><strong>Some names or words here are in letters that cannot be printed. Read "
+            + what
+            + " on its page.</strong></p>";
+  }
+
+  /** The cover and the contents, followed by this many blank pages. */
+  String front(Booklet booklet, List<Place> places, int blankPages) {
+    StringBuilder out = new StringBuilder("<h1>").append(escape(booklet.title())).append("</h1>");
+    TextFlow cover = new TextFlow("h2", booklet.cover());
+    out.append(cover.html(0, cover.size()));
+    contents(out, booklet, places);
+    return document(out + blankPages(blankPages));
+  }
+
+  private static void contents(StringBuilder out, Booklet booklet, List<Place> places) {
+    out.append("<div class=\"contents\"><h2>Contents</h2><table><thead><tr><th>Part</th>");
+    out.append("<th class=\"number\">Page</th></tr></thead><tbody>");
+    String group = "";
+    for (int i = 0; i < booklet.parts().size(); i++) {
+      Part part = booklet.parts().get(i);
+      if (!part.group().equals(group)) {
+        group = part.group();
+        out.append("<tr><td colspan=\"2\"><strong>").append(escape(group));
+        out.append("</strong></td></tr>");
+      }
+      out.append("<tr><td>").append(escape(part.title()));
+      if (!part.from().isEmpty()) {
+        out.append("<br/><span class=\"from\">").append(escape(part.from())).append("</span>");
+      }
+      Optional<UnprintableReason> why = places.get(i).unfit();
+      why.ifPresent(
+          unprintableReason ->
+              out.append("<br/>Not printed. ")
+                  .append(unprintableReason.words())
+                  .append(" Open the file."));
+      out.append("</td><td class=\"number\">");
+      if (why.isEmpty()) {
+        out.append("<a title=\"").append(escape(part.title())).append("\" href=\"");
+        out.append(PART_LINK).append(i).append("\">").append(places.get(i).first()).append("</a>");
+      }
+      out.append("</td></tr>");
+    }
+    out.append("</tbody></table></div>");
+  }
+
+  /** A captioned empty page for each page of an attached file. */
+  static String attached(Part part, List<ImportedPage> pages) {
+    StringBuilder out = new StringBuilder();
+    for (int page = 0; page < pages.size(); page++) {
+      out.append("<div class=\"sheet").append(pages.get(page).isLandscape() ? " lying\"" : "\"");
+      if (page == 0) {
+        out.append("><h2>").append(escape(part.title()));
+        out.append("</h2><p>").append(escape(part.from())).append("</p></div>");
+      } else {
+        out.append("><p>").append(escape(part.title())).append(", page ").append(page + 1);
+        out.append(" of ").append(pages.size()).append("</p></div>");
+      }
+    }
+    return out.toString();
+  }
+
+  static String blankPages(int count) {
+    String page = "<p>This page is left empty, so that all others keep their number.</p>";
+    return ("<div class=\"sheet\">" + page + "</div>").repeat(count);
+  }
+
+  static Stream<String> texts(Passage passage) {
+    if (passage instanceof Passage.Answer answer) {
+      return Stream.of(answer.question(), answer.text());
+    }
+    if (passage instanceof Passage.Table table) {
+      List<String> all = new ArrayList<>(table.heads());
+      table.rows().forEach(all::addAll);
+      return all.stream();
+    }
+    if (passage instanceof Passage.Points points) {
+      return points.texts().stream();
+    }
+    return passage instanceof Passage.Heading heading
+        ? Stream.of(heading.text())
+        : Stream.of(((Passage.Words) passage).text());
+  }
+
+  /** Escapes text for HTML and XML and removes characters that XML does not allow. */
+  static String escape(String text) {
+    StringBuilder out = new StringBuilder(text.length() + 16);
+    // a combining accent, as typed on a Mac, would be drawn beside its letter
+    Normalizer.normalize(LineBreaks.normalize(text), Normalizer.Form.NFC)
+        .codePoints()
+        .filter(
+            codePoint ->
+                codePoint == '\n'
+                    || codePoint == '\t'
+                    || (codePoint >= ' ' && codePoint < 0xd800)
+                    || (codePoint > 0xdfff && codePoint < 0xfffe)
+                    || codePoint > 0xffff)
+        .filter(codePoint -> codePoint != BYTE_ORDER_MARK)
+        .forEach(
+            codePoint -> {
+              switch (codePoint) {
+                case '<' -> out.append("&lt;");
+                case '>' -> out.append("&gt;");
+                case '&' -> out.append("&amp;");
+                case '"' -> out.append("&quot;");
+                default -> out.appendCodePoint(codePoint);
+              }
+            });
+    return out.toString();
+  }
+
+  /** Quotes text as a string for the inline style sheet, keeping only safe characters. */
+  private static String cssString(String text) {
+    StringBuilder out = new StringBuilder("'");
+    text.codePoints()
+        .forEach(
+            codePoint -> {
+              if (Character.isLetterOrDigit(codePoint)
+                  || codePoint == ' '
+                  || codePoint == '-'
+                  || codePoint == ',') {
+                out.appendCodePoint(codePoint);
+              }
+            });
+    return out.append("'").toString();
+  }
+}

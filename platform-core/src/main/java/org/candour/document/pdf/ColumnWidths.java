@@ -1,0 +1,46 @@
+package org.candour.document.pdf;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Allocates the page width among a table's columns. Each gets room for its longest word, and the
+ * rest is shared by amount of text. With the library's own layout, one long text would break the
+ * words in all other columns.
+ */
+final class ColumnWidths {
+  /** The page width in characters, the unit of all these constants. */
+  private static final int PAGE_WIDTH = 92;
+
+  private static final int PADDING = 2;
+  private static final int LONGEST_WORD = 14;
+  private static final int MAX_TEXT_WEIGHT = 200;
+
+  private ColumnWidths() {}
+
+  /** Returns the column widths as percentages of the page, from the left. */
+  static List<Integer> of(Passage.Table table) {
+    int columns = table.heads().size();
+    int[] least = new int[columns];
+    int[] text = new int[columns];
+    for (List<String> row :
+        Stream.concat(Stream.of(table.heads()), table.rows().stream()).toList()) {
+      for (int i = 0; i < Math.min(columns, row.size()); i++) {
+        least[i] = Math.max(least[i], Math.min(longestWord(row.get(i)), LONGEST_WORD) + PADDING);
+        text[i] = Math.max(text[i], Math.min(row.get(i).length() + 1, MAX_TEXT_WEIGHT));
+      }
+    }
+    int taken = Arrays.stream(least).sum();
+    double each = Math.max(0.0, PAGE_WIDTH - taken) / Arrays.stream(text).sum();
+    return IntStream.range(0, columns)
+        .mapToObj(
+            i -> (int) Math.round(100 * (least[i] + each * text[i]) / Math.max(PAGE_WIDTH, taken)))
+        .toList();
+  }
+
+  private static int longestWord(String text) {
+    return Arrays.stream(text.split("\\s", -1)).mapToInt(String::length).max().orElse(0);
+  }
+}

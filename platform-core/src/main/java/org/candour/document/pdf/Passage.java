@@ -1,0 +1,42 @@
+package org.candour.document.pdf;
+
+import java.util.List;
+
+/**
+ * A block of content in a paper that the service generates. The web page and the printed document
+ * are built from the same passages, so they always agree.
+ */
+public sealed interface Passage {
+  /** Returns how many locations in it have their own page number. */
+  default int anchorCount() {
+    return 1;
+  }
+
+  /** A paragraph. */
+  record Words(String text) implements Passage {}
+
+  record Heading(String text) implements Passage {}
+
+  /** A bulleted list. */
+  record Points(List<String> texts) implements Passage {
+    public Points {
+      texts = List.copyOf(texts);
+    }
+  }
+
+  /** A question and its answer. */
+  record Answer(String question, String text) implements Passage {}
+
+  /** A table. Each row has its own page number. */
+  record Table(String name, List<String> heads, List<List<String>> rows) implements Passage {
+    public Table {
+      heads = List.copyOf(heads);
+      rows = rows.stream().map(List::copyOf).toList();
+    }
+
+    @Override
+    public int anchorCount() {
+      return rows.size();
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package org.candour.document.pdf;
+
+import java.io.IOException;
+import org.apache.pdfbox.io.RandomAccessRead;
+import org.apache.pdfbox.pdfparser.PDFParser;
+import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
+
+/** Detects PDFs that need a password or certificate to open. */
+public final class PdfLockDetector {
+  private PdfLockDetector() {}
+
+  /**
+   * Returns whether the PDF is locked. Many encrypted PDFs open without a password, so this tries
+   * to open it. It reads only the cross-reference table and does not report damage.
+   */
+  public static boolean isLocked(RandomAccessRead pdf) {
+    try {
+      new PDFParser(pdf).parse(false).close();
+      return false;
+    } catch (InvalidPasswordException | LinkageError locked) {
+      return true; // certificate encryption needs an optional library that is not bundled
+    } catch (IOException | RuntimeException damaged) {
+      return false;
+    }
+  }
+}

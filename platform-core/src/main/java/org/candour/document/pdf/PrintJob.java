@@ -1,0 +1,263 @@
+package org.candour.document.pdf;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
+import org.apache.pdfbox.cos.COSName;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.common.PDMetadata;
+import org.apache.pdfbox.pdmodel.interactive.action.PDActionURI;
+import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotation;
+import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotationLink;
+import org.candour.document.pdf.Booklet.Body;
+import org.candour.document.pdf.Booklet.Part;
+import org.candour.document.pdf.Booklet.Place;
+import org.candour.document.pdf.Booklet.Printed;
+import org.candour.document.pdf.Booklet.UnprintableReason;
+import org.candour.document.pdf.PdfAssembler.Bookmark;
+import org.candour.document.pdf.PdfPrinter.PageOverflowException;
+import org.candour.document.pdf.PdfPrinter.Progress;
+
+/**
+ * Prints one document, a segment at a time. The parts of a booklet are printed first, and the cover
+ * and contents last, when the page of each part is known.
+ */
+final class PrintJob {
+  /** An attached file is in memory while it is copied, so all jobs share one turn for that. */
+  private static final Lock ATTACHMENT_TURN = new ReentrantLock(true);
+
+  private static final int BLANK_PAGES_PER_SEGMENT = 200;
+
+  /** The cost of a part before its text, and of an attached file's bytes, for the progress bar. */
+  private static final long PART_COST = 20_000;
+
+  private static final long BYTES_PER_COST = 50;
+
+  private final BookletHtmlBuilder markup;
+  private final Typeface.Fonts fonts;
+  private final PdfAssembler pdf;
+  private final AttachmentPageImporter attachments = new AttachmentPageImporter();
+  private boolean hasAttachedPages;
+
+  PrintJob(BookletHtmlBuilder markup, Typeface.Fonts fonts, OutputStream out) throws IOException {
+    this.markup = markup;
+    this.fonts = fonts;
+    this.pdf = new PdfAssembler(out, fonts);
+  }
+
+  void print(GeneratedPaper paper) throws IOException {
+    printText(markup.opening(paper), new TextFlow("h2", paper.says()), true, share -> {});
+    pdf.finish("Page", List.of());
+  }
+
+  Printed print(Booklet booklet, Consumer<Progress> progress) throws IOException {
+    long total = PART_COST + booklet.parts().stream().mapToLong(PrintJob::cost).sum();
+    long spent = 0;
+    List<Place> places = new ArrayList<>();
+    List<Bookmark> bookmarks = new ArrayList<>();
+    for (Part part : booklet.parts()) {
+      long before = spent;
+      long cost = cost(part);
+      Place place =
+          printPart(
+              part,
+              share ->
+                  progress.accept(
+                      new Progress(places.size(), (int) (100 * (before + share * cost) / total))));
+      places.add(place);
+      if (place.pages() > 0) {
+        bookmarks.add(new Bookmark(part.title(), pdf.destination(place.first() - 1)));
+      }
+      spent += cost;
+      progress.accept(new Progress(places.size(), (int) (100 * spent / total)));
+    }
+    int frontPages = printFront(booklet, places);
+    pdf.finish(booklet.number(), bookmarks);
+    return new Printed(pdf.pageCount(), shifted(places, frontPages));
+  }
+
+  private static long cost(Part part) {
+    if (part.body() instanceof Body.Written written) {
+      return PART_COST + PrintSize.of(written.passages()).cost();
+    }
+    return PART_COST
+        + (part.body() instanceof Body.Attached file ? file.length() / BYTES_PER_COST : 0);
+  }
+
+  /** Prints a part. Its page numbers do not yet allow for the cover and contents. */
+  private Place printPart(Part part, DoubleConsumer progress) throws IOException {
+    int pagesBefore = pdf.pageCount();
+    List<Integer> marks = List.of();
+    if (part.body() instanceof Body.Unprinted unprinted) {
+      return unprinted(unprinted.why());
+    } else if (part.body() instanceof Body.Attached file) {
+      try {
+        printAttachment(part, file);
+      } catch (AttachmentPageImporter.UnprintableFileException e) {
+        if (part.pages() > 0) { // it was printed before, and later parts must keep their pages
+          throw new IOException("an attached file can no longer be printed", e);
+        }
+        return unprinted(e.why());
+      }
+    } else {
+      List<Passage> passages =
+          part.body() instanceof Body.Written written ? written.passages() : List.of();
+      marks = printText(markup.opening(part), new TextFlow("h3", passages), false, progress);
+    }
+    int blank = padding(part.pages(), pdf.pageCount() - pagesBefore, part.title());
+    for (; blank > 0; blank -= BLANK_PAGES_PER_SEGMENT) {
+      String html =
+          markup.document(BookletHtmlBuilder.blankPages(Math.min(blank, BLANK_PAGES_PER_SEGMENT)));
+      try (Segment segment = new Segment(html, fonts);
+          PDDocument pages = segment.paint()) {
+        pdf.append(pages);
+      }
+    }
+    return new Place(pagesBefore + 1, pdf.pageCount() - pagesBefore, marks, Optional.empty());
+  }
+
+  private static Place unprinted(UnprintableReason why) {
+    return new Place(0, 0, List.of(), Optional.of(why));
+  }
+
+  /** The number of blank pages needed to fill the pages reserved for a part. */
+  private static int padding(int reserved, int used, String part) throws PageOverflowException {
+    if (reserved > 0 && used > reserved) {
+      throw new PageOverflowException(part);
+    }
+    return Math.max(0, reserved - used);
+  }
+
+  /** Prints a text and returns the page of each of its marked blocks. */
+  private List<Integer> printText(
+      String opening, TextFlow text, boolean startsFile, DoubleConsumer progress)
+      throws IOException {
+    List<Integer> marks = new ArrayList<>();
+    int from = 0;
+    do {
+      int to = text.segmentEnd(from);
+      String body = "<div>" + (from == 0 ? opening : "") + text.html(from, to) + "</div>";
+      try (Segment segment = new Segment(markup.document(body), fonts)) {
+        to = endAtPageBreak(segment, text, from, to);
+        for (int block = from; block < to; block++) {
+          if (text.isMarked(block)) {
+            marks.add(pdf.pageCount() + segment.firstPageOf(TextFlow.id(block)) + 1);
+          }
+        }
+        try (PDDocument pages = segment.paint()) {
+          if (startsFile && from == 0) {
+            pdf.describeAs(pages);
+          }
+          pdf.append(pages);
+        }
+      }
+      from = to;
+      progress.accept((double) from / Math.max(1, text.size()));
+    } while (from < text.size());
+    return marks;
+  }
+
+  /**
+   * Leaves the rows on a segment's last, partly filled page to the next segment. A table then
+   * breaks across pages exactly as if it had been laid out in one piece.
+   *
+   * @return the new exclusive end of the segment
+   */
+  private static int endAtPageBreak(Segment segment, TextFlow text, int from, int to) {
+    if (to == text.size()) {
+      return to;
+    }
+    for (int row = to - 1; row > from && text.continuesTable(row); row--) {
+      if (segment.firstPageOf(TextFlow.id(row)) > segment.lastPageOf(TextFlow.id(row - 1))) {
+        segment.truncateAt(TextFlow.id(row));
+        return row;
+      }
+    }
+    return to;
+  }
+
+  private void printAttachment(Part part, Body.Attached file)
+      throws IOException, AttachmentPageImporter.UnprintableFileException {
+    ATTACHMENT_TURN.lock();
+    try (PDDocument imported = new PDDocument()) {
+      List<ImportedPage> sheets = attachments.of(file, imported);
+      try (Segment segment =
+              new Segment(markup.document(BookletHtmlBuilder.attached(part, sheets)), fonts);
+          PDDocument pages = segment.paint()) {
+        for (int i = 0; i < sheets.size(); i++) {
+          sheets.get(i).drawOn(pages, pages.getPage(i));
+        }
+        pdf.append(pages);
+      }
+      hasAttachedPages = true;
+    } finally {
+      ATTACHMENT_TURN.unlock();
+    }
+  }
+
+  /** Prints the cover and contents, and returns how many pages they take. */
+  private int printFront(Booklet booklet, List<Place> places) throws IOException {
+    int used;
+    try (Segment trial = new Segment(markup.front(booklet, places, 0), fonts)) {
+      used = trial.pageCount();
+    }
+    int blank = padding(booklet.front(), used, "the contents");
+    int frontPages = used + blank;
+    String html = markup.front(booklet, shifted(places, frontPages), blank);
+    try (Segment segment = new Segment(html, fonts);
+        PDDocument pages = segment.paint()) {
+      if (pages.getNumberOfPages() != frontPages) {
+        throw new PageOverflowException("the contents");
+      }
+      linkContents(pages, places);
+      if (hasAttachedPages) {
+        removeConformanceClaim(pages);
+      }
+      pdf.describeAs(pages);
+      pdf.prepend(pages);
+    }
+    return frontPages;
+  }
+
+  /** Points the placeholder links in the contents at the pages of their parts. */
+  private void linkContents(PDDocument front, List<Place> places) throws IOException {
+    for (PDPage page : front.getPages()) {
+      for (PDAnnotation annotation : page.getAnnotations()) {
+        if (annotation instanceof PDAnnotationLink link
+            && link.getAction() instanceof PDActionURI placeholder) {
+          int part =
+              Integer.parseInt(
+                  placeholder.getURI().substring(BookletHtmlBuilder.PART_LINK.length()));
+          link.getCOSObject().removeItem(COSName.A);
+          link.getCOSObject().setItem(COSName.DEST, pdf.destination(places.get(part).first() - 1));
+        }
+      }
+    }
+  }
+
+  /** A screen reader cannot read the pages of attached files, so the file is not PDF/UA. */
+  private static void removeConformanceClaim(PDDocument pages) throws IOException {
+    PDMetadata metadata = pages.getDocumentCatalog().getMetadata();
+    String xmp = new String(metadata.toByteArray(), StandardCharsets.UTF_8);
+    metadata.importXMPMetadata(
+        xmp.replace("<pdfuaid:part>1</pdfuaid:part>", "").getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static List<Place> shifted(List<Place> places, int offset) {
+    List<Place> shifted = new ArrayList<>();
+    for (Place place : places) {
+      List<Integer> marks = place.marks().stream().map(page -> page + offset).toList();
+      int first = place.pages() == 0 ? 0 : place.first() + offset;
+      shifted.add(new Place(first, place.pages(), marks, place.unfit()));
+    }
+    return shifted;
+  }
+}

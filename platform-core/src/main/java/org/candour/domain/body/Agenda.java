@@ -1,0 +1,26 @@
+package org.candour.domain.body;
+
+import java.time.LocalDate;
+import java.util.List;
+
+/** The ordered agenda items that a framework defines for a body's meetings. */
+public record Agenda(List<AgendaItem> items) {
+  public Agenda {
+    items = List.copyOf(items);
+  }
+
+  /** Returns the empty agenda used when the framework defines none. */
+  public static Agenda notSet() {
+    return new Agenda(List.of());
+  }
+
+  /** Returns the items for a meeting on the given day. */
+  public List<AgendaItem> on(LocalDate day) {
+    return items.stream().filter(item -> item.on(day)).toList();
+  }
+
+  /** Returns the public items for a meeting on the given day. */
+  public List<AgendaItem> inPublicOn(LocalDate day) {
+    return on(day).stream().filter(AgendaItem::isPublic).toList();
+  }
+}

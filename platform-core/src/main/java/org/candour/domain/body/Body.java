@@ -1,0 +1,74 @@
+package org.candour.domain.body;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.rule.Citation;
+import org.candour.domain.rule.Rule;
+
+/** A board, panel or group, with its seats and chair rule. A body may have several names. */
+public record Body(
+    String id,
+    String name,
+    List<String> aliases,
+    List<Seat> seats,
+    ChairRule chair,
+    Citation cites,
+    Optional<Rule> rule,
+    Eligibility eligibility) {
+  public Body {
+    aliases = List.copyOf(aliases);
+    seats = List.copyOf(seats);
+  }
+
+  /** Creates a body with no rule and no eligibility conditions. */
+  public Body(
+      String id,
+      String name,
+      List<String> aliases,
+      List<Seat> seats,
+      ChairRule chair,
+      Citation cites) {
+    this(id, name, aliases, seats, chair, cites, Optional.empty(), Eligibility.unrestricted());
+  }
+
+  /** Returns the seat's own rule, falling back to the body's. */
+  public Optional<Rule> ruleOf(Seat seat) {
+    return seat.rule().or(() -> rule);
+  }
+
+  public Optional<Seat> seat(String seatId) {
+    return seats.stream().filter(seat -> seat.id().equals(seatId)).findFirst();
+  }
+
+  /**
+   * Returns the seats whose existence for a case has the given answer. {@code NOT_KNOWN} selects
+   * those that depend on an unanswered fact.
+   */
+  public List<Seat> seatsFor(Facts facts, Answer exists) {
+    return seats.stream().filter(seat -> seat.exists(facts) == exists).toList();
+  }
+
+  /** Returns the seats that definitely exist for a case. */
+  public List<Seat> seatsFor(Facts facts) {
+    return seatsFor(facts, Answer.YES);
+  }
+
+  /**
+   * Returns the attendees as they are seated for this case. An attendee whose seat does not exist
+   * for the case, or depends on an unanswered fact, is returned without a seat.
+   */
+  public List<Attendee> present(List<Attendee> present, Facts facts) {
+    Set<String> seated = seatsFor(facts).stream().map(Seat::id).collect(Collectors.toSet());
+    return present.stream()
+        .map(
+            attendee ->
+                attendee.seat().map(seated::contains).orElse(true)
+                    ? attendee
+                    : attendee.withoutSeat())
+        .toList();
+  }
+}

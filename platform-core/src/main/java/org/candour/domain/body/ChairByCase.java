@@ -1,0 +1,104 @@
+package org.candour.domain.body;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Vocabulary;
+import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
+
+/**
+ * A chair rule that depends on case facts. The first matching line decides, falling back to {@code
+ * otherwise}.
+ *
+ * <p>While an earlier line is unknown, a later match is not conclusive, so the result lists every
+ * post that is still possible.
+ */
+public record ChairByCase(List<Line> lines, String otherwise) implements ChairRule {
+  public ChairByCase {
+    lines = List.copyOf(lines);
+  }
+
+  /** A condition and the post that chairs when it is met. */
+  public record Line(Criterion when, String post) {}
+
+  @Override
+  public Chair chair(Facts facts, LocalDate day, Register register) {
+    Set<String> possible = possiblePosts(facts);
+    String names = Sentence.or(possible.stream().map(register::postName).toList());
+    String why = Sentence.and(reasons(facts));
+    return possible.size() == 1
+        ? new Chair(
+            Chair.State.SET,
+            possible,
+            Optional.empty(),
+            "The chair for this case is the " + names + sinceClause(why))
+        : new Chair(
+            Chair.State.NOT_KNOWN,
+            possible,
+            Optional.empty(),
+            "Who chairs depends on something not known yet: " + why + ". It is the " + names + ".");
+  }
+
+  private static String sinceClause(String why) {
+    return why.isEmpty() ? "." : ", since " + why + ".";
+  }
+
+  /** Returns every post that may still turn out to be the chair. */
+  private Set<String> possiblePosts(Facts facts) {
+    Set<String> posts = new LinkedHashSet<>();
+    for (Line line : lines) {
+      Answer answer = line.when().evaluate(facts).answer();
+      if (answer != Answer.NO) {
+        posts.add(line.post());
+      }
+      if (answer == Answer.YES) {
+        return posts;
+      }
+    }
+    posts.add(otherwise);
+    return posts;
+  }
+
+  private List<String> reasons(Facts facts) {
+    return lines.stream()
+        .map(line -> line.when().evaluate(facts))
+        .filter(finding -> finding.answer() != Answer.NO)
+        .findFirst()
+        .map(ChairByCase::subConditions)
+        .orElse(List.of());
+  }
+
+  private static List<String> subConditions(Finding finding) {
+    return finding.because(finding.answer());
+  }
+
+  @Override
+  public Optional<String> post(Facts facts) {
+    Set<String> possible = possiblePosts(facts);
+    return possible.size() == 1 ? possible.stream().findFirst() : Optional.empty();
+  }
+
+  @Override
+  public RuleDescription describe(Register register, Vocabulary words) {
+    List<RuleDescription> ruleDescriptions = new ArrayList<>();
+    lines.forEach(line -> ruleDescriptions.add(describeLine(line, register, words)));
+    ruleDescriptions.add(
+        RuleDescription.of("Otherwise the " + register.postName(otherwise) + " chairs."));
+    return new RuleDescription(
+        "Who chairs depends on the case. The first of these that is so decides:", ruleDescriptions);
+  }
+
+  private static RuleDescription describeLine(Line line, Register register, Vocabulary words) {
+    return line.when()
+        .describe(words)
+        .after("The " + register.postName(line.post()) + " chairs when");
+  }
+}

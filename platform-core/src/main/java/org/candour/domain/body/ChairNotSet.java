@@ -1,0 +1,30 @@
+package org.candour.domain.body;
+
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Vocabulary;
+import org.candour.domain.rule.RuleDescription;
+
+/** The chair rule used when the framework does not specify a chair. */
+public record ChairNotSet() implements ChairRule {
+  @Override
+  public Chair chair(Facts facts, LocalDate day, Register register) {
+    return new Chair(
+        Chair.State.NOT_SET,
+        Set.of(),
+        Optional.empty(),
+        "Who chairs is not set by this framework.");
+  }
+
+  @Override
+  public Optional<String> post(Facts facts) {
+    return Optional.empty();
+  }
+
+  @Override
+  public RuleDescription describe(Register register, Vocabulary words) {
+    return RuleDescription.of("Who chairs is not set by this framework. Anybody who is there may.");
+  }
+}

@@ -1,0 +1,44 @@
+package org.candour.domain.body;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Vocabulary;
+import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
+
+/** A chair rule with a vice-chair, who chairs when no eligible chair is present. */
+public record ChairWithVice(ChairRule chair, ChairRule vice) implements ChairRule {
+  @Override
+  public Chair chair(Facts facts, LocalDate day, Register register) {
+    return chair(facts, day, register, Set.of());
+  }
+
+  @Override
+  public Chair chair(Facts facts, LocalDate day, Register register, Set<ChairTurn> aside) {
+    Chair first = chair.chair(facts, day, register, aside);
+    Chair second = vice.chair(facts, day, register, aside);
+    return first.withVice(second);
+  }
+
+  @Override
+  public Optional<String> post(Facts facts) {
+    return chair.post(facts);
+  }
+
+  @Override
+  public RuleDescription describe(Register register, Vocabulary words) {
+    RuleDescription first = chair.describe(register, words);
+    RuleDescription second = vice.describe(register, words);
+    List<RuleDescription> ruleDescriptions = new ArrayList<>(first.parts());
+    ruleDescriptions.add(
+        new RuleDescription(
+            "While nobody is there who may chair, the vice-chair does. "
+                + Sentence.capitalise(second.says()),
+            second.parts()));
+    return new RuleDescription(first.says(), ruleDescriptions);
+  }
+}

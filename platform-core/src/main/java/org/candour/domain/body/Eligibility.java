@@ -1,0 +1,28 @@
+package org.candour.domain.body;
+
+import java.util.List;
+
+/**
+ * The conditions for an appointment to a post, a seat or any seat of a body.
+ *
+ * @param asks the ids of the facts that must be declared about the appointee
+ * @param by the posts whose holders make the appointment; if empty, the framework does not specify
+ *     and the business unit appoints
+ */
+public record Eligibility(List<Exclusion> notIf, List<String> asks, List<String> by) {
+  public Eligibility {
+    notIf = List.copyOf(notIf);
+    asks = List.copyOf(asks);
+    by = List.copyOf(by);
+  }
+
+  /** Creates conditions that do not specify who appoints. */
+  public Eligibility(List<Exclusion> notIf, List<String> asks) {
+    this(notIf, asks, List.of());
+  }
+
+  /** Returns an eligibility with no conditions. */
+  public static Eligibility unrestricted() {
+    return new Eligibility(List.of(), List.of());
+  }
+}

@@ -1,0 +1,49 @@
+package org.candour.domain.body;
+
+import java.util.Optional;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Vocabulary;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.RuleDescription;
+
+/** A condition that bars a person from an appointment. */
+public sealed interface Exclusion {
+  /** Returns the exclusion's own rule, if it has one. */
+  Optional<Rule> rule();
+
+  /** Returns whether the exclusion applies only to deputies. */
+  boolean deputiesOnly();
+
+  /** Appends "(deputies only)" to the description where that applies. */
+  default RuleDescription said(RuleDescription saying) {
+    return deputiesOnly()
+        ? new RuleDescription(saying.says() + " (deputies only)", saying.parts())
+        : saying;
+  }
+
+  /**
+   * Describes who is excluded, as a clause that completes the sentence introducing the exclusions.
+   */
+  RuleDescription describe(Vocabulary words);
+
+  /** Excludes a person whose declarations for the appointment meet the criterion. */
+  record Declared(Criterion when, Optional<Rule> rule, boolean deputiesOnly) implements Exclusion {
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      return said(when.describe(words));
+    }
+  }
+
+  /**
+   * Excludes a person with any appointment at an agency that has the given tag.
+   *
+   * @param label the description of such an agency, such as "a statutory partner"
+   */
+  record WorksForOne(String tag, String label, Optional<Rule> rule, boolean deputiesOnly)
+      implements Exclusion {
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      return said(RuleDescription.of("works for an organisation of this kind: " + label));
+    }
+  }
+}

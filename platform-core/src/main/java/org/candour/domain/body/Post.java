@@ -1,0 +1,43 @@
+package org.candour.domain.body;
+
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.rule.Rule;
+
+/**
+ * An office that people hold for a period. Rules refer to posts, never to individuals.
+ *
+ * @param inEvery whether every agency must have its own holder, such as a single point of contact
+ */
+public record Post(
+    String id,
+    String name,
+    Optional<String> agency,
+    Set<String> tags,
+    boolean inEvery,
+    Eligibility eligibility,
+    Optional<Rule> rule) {
+  /** Tag of the business unit's posts. */
+  private static final String BUSINESS_UNIT = "business-unit";
+
+  /** Tag of scrutineer posts. */
+  private static final String SCRUTINEER = "scrutineer";
+
+  public Post {
+    tags = Set.copyOf(tags);
+  }
+
+  /** Creates a post with no rule and no eligibility conditions. */
+  public Post(String id, String name, Optional<String> agency, Set<String> tags) {
+    this(id, name, agency, tags, false, Eligibility.unrestricted(), Optional.empty());
+  }
+
+  /** Returns whether the post belongs to the business unit, which runs the partnership. */
+  public boolean runs() {
+    return tags.contains(BUSINESS_UNIT);
+  }
+
+  public boolean scrutinises() {
+    return tags.contains(SCRUTINEER);
+  }
+}

@@ -1,0 +1,53 @@
+package org.candour.domain.body;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.rule.Sentence;
+
+/**
+ * A partnership's agencies and posts, looked up by id. The display name of an unlisted id is
+ * derived from the id itself.
+ */
+public record Register(List<Agency> agencies, List<Post> posts) {
+  public Register {
+    agencies = List.copyOf(agencies);
+    posts = List.copyOf(posts);
+  }
+
+  public Optional<Agency> agency(String id) {
+    return agencies.stream().filter(agency -> agency.id().equals(id)).findFirst();
+  }
+
+  public Optional<Post> post(String id) {
+    return posts.stream().filter(post -> post.id().equals(id)).findFirst();
+  }
+
+  public String agencyName(String id) {
+    return agency(id).map(Agency::name).orElseGet(() -> Sentence.ofId(id));
+  }
+
+  public String postName(String id) {
+    return post(id).map(Post::name).orElseGet(() -> Sentence.ofId(id));
+  }
+
+  /**
+   * Returns whether a post's name mentions its agency, in full or abbreviated, as "Nurse, Board"
+   * does for "North Board".
+   */
+  public static boolean mentionsAgency(String post, String agency) {
+    int comma = post.lastIndexOf(',');
+    return post.contains(agency)
+        || (comma > 0 && agency.contains(post.substring(comma + 1).strip()));
+  }
+
+  /** Returns the possessive form, such as "the council's", to follow "this turn is". */
+  String possessive(ChairTurn turn) {
+    return turn.nameInSentence(this) + "'s";
+  }
+
+  /** Returns the agency's tags, which also apply to its people. */
+  public Set<String> tagsOf(String agencyId) {
+    return agency(agencyId).map(Agency::tags).orElse(Set.of());
+  }
+}

@@ -1,0 +1,4 @@
+package org.candour.domain.body.appointment;
+
+/** The role that an appointment gives a person. */
+public sealed interface Holding permits HoldsPost, HoldsSeat, Deputises, WorksFor {}

@@ -1,0 +1,71 @@
+package org.candour.domain.body.frequency;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.domain.body.frequency.ExpectedOccurrence.State;
+import org.candour.domain.time.CalendarCycle;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
+
+/**
+ * Requires a minimum number of occurrences in each calendar period. A period that began before the
+ * requirement first applied is never counted as missed.
+ *
+ * @param called the name of the period, such as "year"
+ */
+public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String called)
+    implements Frequency {
+  @Override
+  public List<ExpectedOccurrence> on(
+      LocalDate day, Occurrences occurrences, WorkingCalendar calendar) {
+    List<ExpectedOccurrence> all = new ArrayList<>();
+    CalendarCycle.Span span = cycle.onOrAfter(occurrences.since());
+    while (span.last().isBefore(day)) {
+      addIfMissed(span, occurrences, day, all);
+      span = cycle.next(span);
+    }
+    all.add(currentPeriod(cycle.of(day), occurrences, day));
+    return all;
+  }
+
+  private void addIfMissed(
+      CalendarCycle.Span span, Occurrences diary, LocalDate day, List<ExpectedOccurrence> all) {
+    int held = countIn(span, diary.done(day));
+    if (held < atLeast) {
+      String says = "Missed: " + counted(held, diary) + " " + span.describe() + ".";
+      all.add(new ExpectedOccurrence(State.MISSED, span.last(), says));
+    }
+  }
+
+  private ExpectedOccurrence currentPeriod(
+      CalendarCycle.Span span, Occurrences diary, LocalDate day) {
+    int held = countIn(span, diary.done(day));
+    int set = countIn(span, diary.scheduled(day));
+    String says = counted(held, diary) + ", " + set + " set, " + span.describe() + ".";
+    if (held >= atLeast) {
+      return new ExpectedOccurrence(State.KEPT, span.last(), says);
+    }
+    int missing = atLeast - held - set;
+    return missing <= 0
+        ? new ExpectedOccurrence(State.SET, span.last(), says)
+        : new ExpectedOccurrence(
+            State.OPEN,
+            span.last(),
+            says + " " + missing + " more to be set, by " + LondonTime.format(span.last()) + ".");
+  }
+
+  private String counted(int held, Occurrences diary) {
+    return held + " of " + diary.words().count(atLeast) + " " + diary.words().done();
+  }
+
+  private static int countIn(CalendarCycle.Span span, List<LocalDate> days) {
+    return (int) days.stream().filter(span::contains).count();
+  }
+
+  @Override
+  public String words() {
+    String times = atLeast == 1 ? "once" : atLeast == 2 ? "twice" : atLeast + " times";
+    return "at least " + times + " in each " + called;
+  }
+}

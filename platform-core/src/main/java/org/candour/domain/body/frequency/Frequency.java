@@ -1,0 +1,27 @@
+package org.candour.domain.body.frequency;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.candour.domain.time.WorkingCalendar;
+
+/**
+ * How often something is required outside any single review, such as a body's meetings or a
+ * recurring duty. Dates are in London time.
+ */
+public sealed interface Frequency
+    permits CalendarPeriodFrequency,
+        RollingPeriodFrequency,
+        InMonths,
+        FixedInterval,
+        WhileLive,
+        AfterOccasion {
+  /**
+   * Returns the required occurrences and their status as of a day, oldest first.
+   *
+   * @param occurrences the actual occurrences; those after the day count as scheduled
+   */
+  List<ExpectedOccurrence> on(LocalDate day, Occurrences occurrences, WorkingCalendar calendar);
+
+  /** Describes the frequency, such as "at least 4 times in each year". */
+  String words();
+}

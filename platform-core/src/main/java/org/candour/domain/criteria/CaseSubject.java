@@ -1,0 +1,158 @@
+package org.candour.domain.criteria;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The person that a case is about, as far as its facts show. Frameworks do not mark which fact
+ * holds the name, so it is recognised by id, such as “name”, “child-name”, “name-of-the-adult” or
+ * “also-known-as”.
+ *
+ * @param names the names as entered, with any alias last
+ * @param born the date of birth as text; empty if unknown
+ */
+public record CaseSubject(List<String> names, Optional<String> born) {
+  private static final Pattern NAME =
+      Pattern.compile(
+          "name|(?=.*\\bnames?\\b).*\\b(child|baby|infant|adult|person|subject)s?\\b.*|.*\\bknown-as\\b.*");
+
+  private static final Pattern BORN = Pattern.compile("(.*-)?born(-on)?|.*date-of-birth.*");
+  private static final Pattern IDENTIFIER =
+      Pattern.compile("((home|child|adult|person|subject)-)?(address|postcode|sex|nhs-number)");
+  private static final Pattern SEPARATORS = Pattern.compile("[\\s\\p{Pd}]+");
+
+  /** The maximum total length of the names stored for lists, in characters. */
+  private static final int MAX_NAMES_LENGTH = 1_900;
+
+  public CaseSubject {
+    names = List.copyOf(names);
+  }
+
+  /** Whether an agency needs this fact to find the person in its own records. */
+  public static boolean identifies(String fact) {
+    return NAME.matcher(fact).matches()
+        || BORN.matcher(fact).matches()
+        || IDENTIFIER.matcher(fact).matches();
+  }
+
+  /** Returns a subject with no known name. */
+  public static CaseSubject unknown() {
+    return new CaseSubject(List.of(), Optional.empty());
+  }
+
+  /** Extracts the subject from a case's facts, ignoring erased values. */
+  public static CaseSubject of(Facts facts) {
+    return new CaseSubject(
+        facts.values().keySet().stream()
+            .filter(id -> facts.of(id) instanceof Value.Text && NAME.matcher(id).matches())
+            .sorted(
+                Comparator.comparing((String id) -> id.endsWith("known-as"))
+                    .thenComparing(Comparator.naturalOrder()))
+            .map(facts::of)
+            .map(value -> ((Value.Text) value).text().strip())
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .toList(),
+        facts.values().keySet().stream()
+            .filter(
+                id -> facts.of(id) instanceof Value.Moment || facts.of(id) instanceof Value.Partly)
+            .filter(id -> BORN.matcher(id).matches())
+            .sorted()
+            .map(facts::of)
+            .map(Value::words)
+            .findFirst());
+  }
+
+  /**
+   * Serialises the subject for the case list: one line for the date of birth, then one for each
+   * name.
+   */
+  public String serialise() {
+    List<String> lines = new ArrayList<>(List.of(born.orElse("")));
+    int length = 0;
+    for (String name : names) {
+      length += name.length() + 1;
+      if (length < MAX_NAMES_LENGTH) {
+        lines.add(name);
+      }
+    }
+    return String.join("\n", lines);
+  }
+
+  /** Parses the output of {@link #serialise()}. */
+  public static CaseSubject parse(String serialised) {
+    List<String> lines = Arrays.asList(serialised.split("\n"));
+    return new CaseSubject(
+        lines.subList(1, Math.max(1, lines.size())),
+        Optional.of(lines.get(0)).filter(born -> !born.isEmpty()));
+  }
+
+  /**
+   * Returns display text such as "Zoë O'Brien, born 14 January 2019", or an empty string if no name
+   * is known.
+   */
+  public String words() {
+    return names.isEmpty()
+        ? ""
+        : String.join(", ", names) + born.map(day -> ", born " + day).orElse("");
+  }
+
+  /** Returns the initials of the first listed name, for lists: "ZO" for Zoë O'Brien. */
+  public String initials() {
+    return names.stream()
+        .limit(1)
+        .flatMap(SEPARATORS::splitAsStream)
+        .filter(part -> !part.isEmpty() && Character.isLetter(part.codePointAt(0)))
+        .map(part -> Character.toString(part.codePointAt(0)))
+        .limit(4)
+        .collect(Collectors.joining())
+        .toUpperCase(Locale.UK);
+  }
+
+  /** Returns whether one of the names matches all the search terms. */
+  public boolean matchesName(List<String> wanted) {
+    return names.stream()
+        .anyMatch(
+            name ->
+                SearchNormaliser.matchesPrefixes(name, wanted)
+                    || SearchNormaliser.matchesConsecutively(name, wanted));
+  }
+
+  /** Like {@link #matchesName}, but allows one wrong letter in each term. */
+  public boolean matchesNameFuzzily(List<String> wanted) {
+    return names.stream().anyMatch(name -> SearchNormaliser.matchesFuzzily(name, wanted));
+  }
+
+  /**
+   * Returns whether this may be the same person: a name matches and the dates of birth do not
+   * conflict. Name parts may be in any order, with others between them. If the dates of birth are
+   * equal, one wrong letter is allowed.
+   */
+  public boolean mayBeSamePerson(CaseSubject other) {
+    boolean sameBirth = born.isPresent() && born.equals(other.born);
+    return (sameBirth || born.isEmpty() || other.born.isEmpty())
+        && names.stream()
+            .map(SearchNormaliser::terms)
+            .anyMatch(
+                name ->
+                    other.names.stream()
+                        .map(SearchNormaliser::terms)
+                        .anyMatch(otherName -> mayBeSamePerson(name, otherName, sameBirth)));
+  }
+
+  private static boolean mayBeSamePerson(List<String> name, List<String> other, boolean sameBirth) {
+    if (name.size() > other.size()) {
+      return mayBeSamePerson(other, name, sameBirth);
+    }
+    return !name.isEmpty()
+        && (String.join("", name).equals(String.join("", other))
+            || (name.size() > 1 && other.containsAll(name))
+            || (sameBirth && SearchNormaliser.matchesFuzzily(String.join(" ", other), name)));
+  }
+}

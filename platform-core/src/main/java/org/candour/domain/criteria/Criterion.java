@@ -1,0 +1,492 @@
+package org.candour.domain.criteria;
+
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.time.PartialDate;
+
+/**
+ * A condition over the facts of a case. Evaluation reports on each sub-condition and is advisory:
+ * people make the decision.
+ */
+public sealed interface Criterion {
+  /** Evaluates this criterion against the facts. */
+  Finding evaluate(Facts facts);
+
+  /** Returns the ids of the facts that it reads. */
+  Stream<String> factIds();
+
+  /** Returns the steps whose outcome it depends on. */
+  default Stream<String> steps() {
+    return subConditions().stream().flatMap(Criterion::steps);
+  }
+
+  /** Returns its sub-conditions; none for a leaf. */
+  default List<Criterion> subConditions() {
+    return List.of();
+  }
+
+  /** Returns the age conditions within it. Each names a date-of-birth fact and a later date. */
+  default Stream<AgeAt> ages() {
+    return Stream.empty();
+  }
+
+  /**
+   * Returns whether it depends on a lawfully erased fact, which must not count against anything.
+   */
+  default boolean readsErased(Facts facts) {
+    return factIds().anyMatch(id -> facts.of(id) instanceof Value.Erased);
+  }
+
+  /** Describes the criterion and its sub-conditions for readers of the policy. */
+  RuleDescription describe(Vocabulary words);
+
+  /** True if all sub-conditions are true. */
+  record All(List<Criterion> of) implements Criterion {
+    public All {
+      of = List.copyOf(of);
+    }
+
+    @Override
+    public List<Criterion> subConditions() {
+      return of;
+    }
+
+    @Override
+    public Finding evaluate(Facts facts) {
+      List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
+      return new Finding("all of these", KleeneLogic.all(parts), parts);
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return of.stream().flatMap(Criterion::factIds);
+    }
+
+    @Override
+    public Stream<AgeAt> ages() {
+      return of.stream().flatMap(Criterion::ages);
+    }
+
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      return CompoundCriterionFormatter.describe("all of these", of, words);
+    }
+  }
+
+  /** True if at least one sub-condition is true. */
+  record Any(List<Criterion> of) implements Criterion {
+    public Any {
+      of = List.copyOf(of);
+    }
+
+    @Override
+    public List<Criterion> subConditions() {
+      return of;
+    }
+
+    @Override
+    public Finding evaluate(Facts facts) {
+      List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
+      return new Finding("any of these", KleeneLogic.any(parts), parts);
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return of.stream().flatMap(Criterion::factIds);
+    }
+
+    @Override
+    public Stream<AgeAt> ages() {
+      return of.stream().flatMap(Criterion::ages);
+    }
+
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      return CompoundCriterionFormatter.describe("any of these", of, words);
+    }
+  }
+
+  /** True if no sub-condition is true. */
+  record None(List<Criterion> of) implements Criterion {
+    public None {
+      of = List.copyOf(of);
+    }
+
+    @Override
+    public List<Criterion> subConditions() {
+      return of;
+    }
+
+    @Override
+    public Finding evaluate(Facts facts) {
+      List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
+      return new Finding(Finding.NONE, KleeneLogic.any(parts).not(), parts);
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return of.stream().flatMap(Criterion::factIds);
+    }
+
+    @Override
+    public Stream<AgeAt> ages() {
+      return of.stream().flatMap(Criterion::ages);
+    }
+
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      return CompoundCriterionFormatter.describe("none of these", of, words);
+    }
+  }
+
+  /**
+   * Supplies a default while a criterion is unknown, so that a case is not held up by a fact that
+   * cannot yet be established.
+   */
+  record Presumed(Criterion of, Answer meanwhile) implements Criterion {
+    @Override
+    public List<Criterion> subConditions() {
+      return List.of(of);
+    }
+
+    @Override
+    public Finding evaluate(Facts facts) {
+      Finding found = of.evaluate(facts);
+      return found.answer() == Answer.NOT_KNOWN
+          ? new Finding(found.says(), meanwhile, List.of())
+          : found;
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return of.factIds();
+    }
+
+    @Override
+    public Stream<AgeAt> ages() {
+      return of.ages();
+    }
+
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      RuleDescription ruleDescription = of.describe(words);
+      String counts = meanwhile == Answer.YES ? "holds" : "does not hold";
+      return new RuleDescription(
+          ruleDescription.says() + " (while it is not known, this " + counts + ")",
+          ruleDescription.parts());
+    }
+  }
+
+  /** True if at least {@code atLeast} sub-conditions are true. */
+  record Count(int atLeast, List<Criterion> of) implements Criterion {
+    public Count {
+      of = List.copyOf(of);
+    }
+
+    @Override
+    public List<Criterion> subConditions() {
+      return of;
+    }
+
+    @Override
+    public Finding evaluate(Facts facts) {
+      List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
+      return new Finding(
+          "at least " + atLeast + " of these", KleeneLogic.atLeast(atLeast, parts), parts);
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return of.stream().flatMap(Criterion::factIds);
+    }
+
+    @Override
+    public Stream<AgeAt> ages() {
+      return of.stream().flatMap(Criterion::ages);
+    }
+
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      return CompoundCriterionFormatter.describe("at least " + atLeast + " of these", of, words);
+    }
+  }
+
+  /**
+   * True if a fact has one of the given values. A yes-or-no fact matches {@code yes} or {@code no}.
+   *
+   * @param label a description of the fact and the condition
+   */
+  record FactIs(String fact, Set<String> oneOf, String label) implements Criterion {
+    public FactIs {
+      oneOf = Set.copyOf(oneOf);
+    }
+
+    @Override
+    public Finding evaluate(Facts facts) {
+      return new Finding(label, answer(facts.of(fact)), List.of());
+    }
+
+    private Answer answer(Value value) {
+      if (value instanceof Value.YesNo yesNo) {
+        return Answer.of(oneOf.contains(yesNo.yes() ? "yes" : "no"));
+      }
+      return value instanceof Value.Choice choice
+          ? Answer.of(oneOf.contains(choice.option()))
+          : Answer.NOT_KNOWN;
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return Stream.of(fact);
+    }
+
+    /** Always names the fact and its values, preceded by the custom label if there is one. */
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      String asks = words.describeCondition(fact, oneOf);
+      return RuleDescription.of(
+          label.startsWith(words.nameOf(fact)) ? asks : label + " (" + asks + ")");
+    }
+  }
+
+  /**
+   * Compares a numeric fact with a constant or with another fact.
+   *
+   * @param other the fact to compare with; if empty, {@code than} is used
+   */
+  record NumberIs(String fact, Operator how, long than, Optional<String> other, String label)
+      implements Criterion {
+    /** The comparison operator. */
+    public enum Operator {
+      MORE_THAN("more than"),
+      AT_LEAST("at least"),
+      LESS_THAN("less than");
+
+      private final String words;
+
+      Operator(String words) {
+        this.words = words;
+      }
+    }
+
+    @Override
+    public Finding evaluate(Facts facts) {
+      Optional<Long> actual = number(facts, fact);
+      Optional<Long> bound = other.map(id -> number(facts, id)).orElse(Optional.of(than));
+      Answer answer =
+          actual
+              .flatMap(value -> bound.map(later -> Answer.of(holds(value, later))))
+              .orElse(Answer.NOT_KNOWN);
+      return new Finding(label, answer, List.of());
+    }
+
+    private boolean holds(long value, long bound) {
+      return switch (how) {
+        case MORE_THAN -> value > bound;
+        case AT_LEAST -> value >= bound;
+        case LESS_THAN -> value < bound;
+      };
+    }
+
+    private static Optional<Long> number(Facts facts, String fact) {
+      return facts.of(fact) instanceof Value.Whole whole
+          ? Optional.of(whole.amount())
+          : Optional.empty();
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return Stream.concat(Stream.of(fact), other.stream());
+    }
+
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      String bound = other.map(words::nameOf).orElse(Long.toString(than));
+      String asks = words.nameOf(fact) + " is " + how.words + " " + bound;
+      return RuleDescription.of(label.equals(asks) ? asks : label + " (" + asks + ")");
+    }
+  }
+
+  /**
+   * True if one date is at most a given period before another, as in "worked with the family within
+   * 24 months".
+   *
+   * @param before the fact that holds the later date
+   */
+  record NotLongBefore(String fact, int count, ChronoUnit unit, String before, String label)
+      implements Criterion {
+
+    /** Partial dates give a definite answer only if every possible date gives the same one. */
+    @Override
+    public Finding evaluate(Facts facts) {
+      Optional<PartialDate> first = facts.of(fact).knownDay();
+      Optional<PartialDate> second = facts.of(before).knownDay();
+      Answer answer =
+          first
+              .flatMap(earlier -> second.map(later -> answer(earlier, later)))
+              .orElse(Answer.NOT_KNOWN);
+      return new Finding(label, answer, List.of());
+    }
+
+    private Answer answer(PartialDate earlier, PartialDate later) {
+      boolean yes =
+          !earlier.last().isAfter(later.first())
+              && !earlier.first().isBefore(later.last().minus(count, unit));
+      boolean no =
+          earlier.first().isAfter(later.last())
+              || earlier.last().isBefore(later.first().minus(count, unit));
+      return yes ? Answer.YES : no ? Answer.NO : Answer.NOT_KNOWN;
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return Stream.of(fact, before);
+    }
+
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      String asks =
+          "“"
+              + words.nameOf(fact)
+              + "” is no more than "
+              + formatPeriod(count, unit)
+              + " before “"
+              + words.nameOf(before)
+              + "”";
+      return RuleDescription.of(label.equals(asks) ? asks : label + " (" + asks + ")");
+    }
+
+    /** Formats a period, such as "24 months". */
+    public static String formatPeriod(int count, ChronoUnit unit) {
+      String singular = unit.toString().toLowerCase(Locale.UK).replaceFirst("s$", "");
+      return count + " " + singular + (count == 1 ? "" : "s");
+    }
+  }
+
+  /**
+   * True if a step of the same review had one of the given outcomes.
+   *
+   * @param oneOf the outcomes; empty for any outcome
+   */
+  record CameTo(String step, Set<String> oneOf, String label) implements Criterion {
+    /** The outcome recorded for a step that is not required in this case. */
+    public static final String NOT_ASKED = "not asked";
+
+    public CameTo {
+      oneOf = Set.copyOf(oneOf);
+    }
+
+    /**
+     * Returns the key of a step's outcome among the facts. It cannot collide with a real fact id.
+     */
+    public static String fact(String step) {
+      return "step: " + step;
+    }
+
+    @Override
+    public Finding evaluate(Facts facts) {
+      Answer answer =
+          facts.of(fact(step)) instanceof Value.Choice came
+              ? Answer.of(
+                  !came.option().equals(NOT_ASKED)
+                      && (oneOf.isEmpty() || oneOf.contains(came.option())))
+              : Answer.NOT_KNOWN;
+      return new Finding(label, answer, List.of());
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return Stream.empty();
+    }
+
+    @Override
+    public Stream<String> steps() {
+      return Stream.of(step);
+    }
+
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      return RuleDescription.of(label);
+    }
+  }
+
+  /**
+   * Tests age in completed years on the date of another fact. "Up to 24" is {@code under 25}: it
+   * ends on the 25th birthday.
+   *
+   * @param from the minimum age, inclusive
+   * @param under the upper age limit, exclusive
+   */
+  record AgeAt(String born, String on, int from, int under, String label) implements Criterion {
+    /** An impossible age, used as the limit to mean that there is no upper bound. */
+    public static final int OLDEST = 150;
+
+    private static final String PARTLY =
+        " (the year, or the month and year, is not enough to tell: it needs the day)";
+
+    /** Partial dates give a definite answer only if every possible date gives the same one. */
+    @Override
+    public Finding evaluate(Facts facts) {
+      Optional<PartialDate> birth = facts.of(born).knownDay();
+      Optional<PartialDate> day = facts.of(on).knownDay();
+      if (birth.isEmpty() || day.isEmpty()) {
+        return new Finding(label, Answer.NOT_KNOWN, List.of());
+      }
+      Answer answer = holds(birth.get(), day.get());
+      boolean whole = birth.get().whole() && day.get().whole();
+      String says = answer == Answer.NOT_KNOWN && !whole ? label + PARTLY : label;
+      return new Finding(says, answer, List.of());
+    }
+
+    private Answer holds(PartialDate birth, PartialDate day) {
+      long oldest = ChronoUnit.YEARS.between(birth.first(), day.last());
+      // Assume the date is not before the birth, unless the two dates show that it must be.
+      long least = ChronoUnit.YEARS.between(birth.last(), day.first());
+      long youngest = oldest < 0 ? least : Math.max(least, 0);
+      if (youngest >= from && oldest < under) {
+        return Answer.YES;
+      }
+      return oldest < from || youngest >= under ? Answer.NO : Answer.NOT_KNOWN;
+    }
+
+    @Override
+    public Stream<AgeAt> ages() {
+      return Stream.of(this);
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return Stream.of(born, on);
+    }
+
+    @Override
+    public RuleDescription describe(Vocabulary words) {
+      return RuleDescription.of(
+          label
+              + " ("
+              + years()
+              + " on “"
+              + words.nameOf(on)
+              + "”, by “"
+              + words.nameOf(born)
+              + "”)");
+    }
+
+    private String years() {
+      String below = under >= OLDEST ? "" : "under " + under;
+      String above = from == 0 ? "" : "aged " + from + " or over";
+      return above.isEmpty() || below.isEmpty() ? above + below : above + " and " + below;
+    }
+  }
+
+  /** Returns the distinct ids of the facts that it reads. */
+  default Set<String> factsRead() {
+    return factIds().collect(Collectors.toUnmodifiableSet());
+  }
+}

@@ -1,0 +1,99 @@
+package org.candour.domain.criteria;
+
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Normalises and matches text for search, ignoring accents, case and punctuation, so that "obrien"
+ * finds O’Brien.
+ */
+public final class SearchNormaliser {
+  // Letters that Unicode normalisation does not decompose into a base letter and a diacritic.
+  private static final Map<String, String> TRANSLITERATIONS =
+      Map.of(
+          "ł", "l", "ø", "o", "ß", "ss", "æ", "ae", "œ", "oe", "đ", "d", "ð", "d", "þ", "th", "ı",
+          "i");
+
+  /** The minimum word length for fuzzy matching. */
+  private static final int MIN_FUZZY_LENGTH = 4;
+
+  private SearchNormaliser() {}
+
+  /** Normalises a text to words separated by single spaces. */
+  public static String of(String text) {
+    String decomposed =
+        Normalizer.normalize(text, Normalizer.Form.NFKD)
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("\\p{M}+", "");
+    String letters =
+        decomposed.chars().allMatch(c -> c < 128)
+            ? decomposed
+            : decomposed
+                .codePoints()
+                .mapToObj(Character::toString)
+                .map(c -> TRANSLITERATIONS.getOrDefault(c, c))
+                .collect(Collectors.joining());
+    return letters.replaceAll("['’‘ʼ`´.]+", "").replaceAll("[^\\p{L}\\p{N}]+", " ").strip();
+  }
+
+  /** Returns whether each search term is a prefix of a word in the text, in any order. */
+  public static boolean matchesPrefixes(String text, List<String> wanted) {
+    String plain = " " + of(text);
+    return wanted.stream().allMatch(word -> plain.contains(" " + word));
+  }
+
+  /**
+   * Returns whether the terms occur consecutively in the text, ignoring word breaks: "o brien"
+   * matches O’Brien, and "smithjones" matches Smith-Jones.
+   */
+  public static boolean matchesConsecutively(String text, List<String> wanted) {
+    List<String> words = terms(text);
+    String run = String.join("", wanted);
+    return IntStream.range(0, words.size())
+        .mapToObj(from -> String.join("", words.subList(from, words.size())))
+        .anyMatch(rest -> rest.startsWith(run));
+  }
+
+  /** Returns whether each search term matches a word in the text to within one edit. */
+  public static boolean matchesFuzzily(String text, List<String> wanted) {
+    List<String> words = terms(text);
+    return wanted.stream()
+        .allMatch(term -> words.stream().anyMatch(word -> matchesFuzzily(word, term)));
+  }
+
+  /**
+   * Allows one substitution, insertion, deletion or transposition. Short words must match exactly.
+   */
+  private static boolean matchesFuzzily(String word, String other) {
+    if (word.length() > other.length()) {
+      return matchesFuzzily(other, word);
+    }
+    if (word.equals(other)
+        || other.length() < MIN_FUZZY_LENGTH
+        || other.length() - word.length() > 1) {
+      return word.equals(other);
+    }
+    int at = 0;
+    while (at < word.length() && word.charAt(at) == other.charAt(at)) {
+      at++;
+    }
+    if (word.length() < other.length()) {
+      return word.substring(at).equals(other.substring(at + 1));
+    }
+    return word.substring(at + 1).equals(other.substring(at + 1))
+        || (at + 1 < word.length()
+            && word.charAt(at) == other.charAt(at + 1)
+            && word.charAt(at + 1) == other.charAt(at)
+            && word.substring(at + 2).equals(other.substring(at + 2)));
+  }
+
+  /** Splits a query into normalised search terms. */
+  public static List<String> terms(String query) {
+    return Arrays.stream(of(query).split(" ")).filter(word -> !word.isEmpty()).toList();
+  }
+}

@@ -1,0 +1,176 @@
+package org.candour.domain.criteria;
+
+import java.time.Month;
+import java.time.format.TextStyle;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.PartialDate;
+
+/** The value of a fact or answer. */
+public sealed interface Value {
+  /** Returns the value without any {@link Personal} wrapper. */
+  default Value open() {
+    return this;
+  }
+
+  /** Returns the display text. An erased value is shown as erased. */
+  String words();
+
+  record YesNo(boolean yes) implements Value {
+    @Override
+    public String words() {
+      return yes ? "Yes" : "No";
+    }
+  }
+
+  /** One option from a coded list. */
+  record Choice(String option) implements Value {
+    @Override
+    public String words() {
+      return option;
+    }
+  }
+
+  /** A date or an instant. */
+  record Moment(EventTime when) implements Value {
+    @Override
+    public String words() {
+      return when.words();
+    }
+  }
+
+  /** A partial date: a year, or a year and month. */
+  record Partly(int year, Optional<Integer> month) implements Value {
+    private static final Pattern ISO = Pattern.compile("(\\d{4})(?:-(0[1-9]|1[0-2]))?");
+
+    /** Rejects an implausible year or an invalid month. */
+    public Partly {
+      if (!EventTime.isValidInputYear(year)) {
+        throw new IllegalArgumentException("Nobody can mean that year");
+      }
+      month.ifPresent(Month::of);
+    }
+
+    /** Parses {@code 2019-03} or {@code 2019}. Returns empty for anything else. */
+    public static Optional<Value> parse(String text) {
+      Matcher parts = ISO.matcher(text);
+      if (!parts.matches() || !EventTime.isValidInputYear(Integer.parseInt(parts.group(1)))) {
+        return Optional.empty();
+      }
+      Optional<Integer> month = Optional.ofNullable(parts.group(2)).map(Integer::parseInt);
+      return Optional.of(new Partly(Integer.parseInt(parts.group(1)), month));
+    }
+
+    /** Formats the date as {@link #parse} parses it. */
+    public String toIsoString() {
+      return year + month.map(m -> (m < 10 ? "-0" : "-") + m).orElse("");
+    }
+
+    /** Returns the range of possible days. */
+    PartialDate days() {
+      return PartialDate.in(year, month);
+    }
+
+    @Override
+    public String words() {
+      return month
+          .map(m -> Month.of(m).getDisplayName(TextStyle.FULL, Locale.UK) + " " + year)
+          .orElse(Integer.toString(year));
+    }
+  }
+
+  /** An integer. */
+  record Whole(long amount) implements Value {
+    @Override
+    public String words() {
+      return Long.toString(amount);
+    }
+  }
+
+  /** Free text, which is always treated as personal data once recorded. */
+  record Text(String text) implements Value {
+    @Override
+    public String words() {
+      return text;
+    }
+  }
+
+  /** An explicit answer of "none". */
+  record Nil() implements Value {
+    @Override
+    public String words() {
+      return "None";
+    }
+  }
+
+  /** A repeating group: one map of answers for each member. */
+  record Rows(List<Map<String, Value>> rows) implements Value {
+    public Rows {
+      rows = rows.stream().map(Rows::inOrder).toList();
+    }
+
+    /** Sorts the keys, so that equal answers always serialise to the same bytes. */
+    private static Map<String, Value> inOrder(Map<String, Value> row) {
+      return Collections.unmodifiableMap(new TreeMap<>(row));
+    }
+
+    @Override
+    public String words() {
+      return rows.size() == 1 ? "1 entry" : rows.size() + " entries";
+    }
+  }
+
+  /** An explicit answer of "not known". */
+  record NotKnown() implements Value {
+    @Override
+    public String words() {
+      return "Not known";
+    }
+  }
+
+  /** A value that has been lawfully erased. */
+  record Erased() implements Value {
+    @Override
+    public String words() {
+      return "Erased";
+    }
+  }
+
+  /**
+   * Personal data. The journal holds only the commitment; the content is stored separately so that
+   * it can be erased.
+   *
+   * @param id the key of the stored content
+   * @param commitment the hex SHA-256 hash of salt and content
+   */
+  record Personal(String id, String commitment, Value content) implements Value {
+    @Override
+    public Value open() {
+      return content.open();
+    }
+
+    @Override
+    public String words() {
+      return content.words();
+    }
+  }
+
+  /** Returns the date or instant, if this value is one. */
+  default Optional<EventTime> moment() {
+    return open() instanceof Moment m ? Optional.of(m.when()) : Optional.empty();
+  }
+
+  /** Returns the range of possible days of a full or partial date, or empty for any other value. */
+  default Optional<PartialDate> knownDay() {
+    return open() instanceof Partly part
+        ? Optional.of(part.days())
+        : moment().map(when -> PartialDate.of(when.day()));
+  }
+}

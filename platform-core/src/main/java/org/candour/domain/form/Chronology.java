@@ -1,0 +1,144 @@
+package org.candour.domain.form;
+
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.candour.domain.criteria.Value;
+
+/**
+ * Helpers for chronology fields, which list what an agency did and when. Every entry has a date and
+ * an event; the policy defines the other columns.
+ */
+public final class Chronology {
+  /** The maximum number of entries in one chronology. */
+  public static final int MOST = 5_000;
+
+  public static final String DAY = "day";
+  public static final String TIME = "time";
+  public static final String SOURCE = "source";
+  public static final String EVENT = "event";
+  public static final String MEANING = "meaning";
+
+  private static final Pattern TIME_PATTERN =
+      Pattern.compile("([01]?[0-9]|2[0-3])[:.]([0-5][0-9])\\b.*");
+
+  private Chronology() {}
+
+  /** Returns the default columns, used when the policy defines none. */
+  public static Map<String, String> defaultColumns() {
+    Map<String, String> columns = new LinkedHashMap<>();
+    columns.put(DAY, "Date");
+    columns.put(TIME, "Time");
+    columns.put(SOURCE, "Source");
+    columns.put(EVENT, "What happened");
+    columns.put(MEANING, "What it means, or what was done");
+    return columns;
+  }
+
+  /**
+   * Creates a chronology field.
+   *
+   * @param columns column labels by id, in the policy's order; the date and event columns are added
+   *     if missing
+   */
+  public static Field field(
+      String id,
+      String label,
+      Optional<String> hint,
+      Optional<String> none,
+      Map<String, String> columns) {
+    return new Field(
+        id,
+        label,
+        hint,
+        FieldKind.CHRONOLOGY,
+        List.of(),
+        true,
+        none,
+        false,
+        parts(columns),
+        false,
+        MOST,
+        Optional.empty());
+  }
+
+  private static List<GroupSubfield> parts(Map<String, String> columns) {
+    Map<String, String> all = new LinkedHashMap<>();
+    for (String needed : List.of(DAY, EVENT)) {
+      if (!columns.containsKey(needed)) {
+        all.put(needed, defaultColumns().getOrDefault(needed, needed));
+      }
+    }
+    all.putAll(columns);
+    return all.entrySet().stream().map(column -> part(column.getKey(), column.getValue())).toList();
+  }
+
+  private static GroupSubfield part(String id, String name) {
+    FieldKind kind =
+        switch (id) {
+          case DAY -> FieldKind.DAY;
+          case TIME, SOURCE -> FieldKind.TEXT;
+          default -> FieldKind.NARRATIVE;
+        };
+    Field field = new Field(id, name, Optional.empty(), kind, List.of(), true);
+    return new GroupSubfield(field, id.equals(DAY) || id.equals(EVENT));
+  }
+
+  /** Returns the earliest possible date of an entry, or empty if unknown. */
+  public static Optional<LocalDate> day(Map<String, Value> entry) {
+    return Optional.ofNullable(entry.get(DAY)).flatMap(Value::knownDay).map(day -> day.first());
+  }
+
+  /** Returns the entry's time of day if its time column starts with one, such as 14:35. */
+  public static Optional<LocalTime> time(Map<String, Value> entry) {
+    Matcher clock =
+        TIME_PATTERN.matcher(Optional.ofNullable(entry.get(TIME)).map(Value::words).orElse(""));
+    return clock.matches()
+        ? Optional.of(
+            LocalTime.of(Integer.parseInt(clock.group(1)), Integer.parseInt(clock.group(2))))
+        : Optional.empty();
+  }
+
+  /**
+   * Orders entries by date and time. Entries without a time come first on their day, and undated
+   * entries come last.
+   */
+  public static final Comparator<Map<String, Value>> IN_ORDER =
+      Comparator.<Map<String, Value>, LocalDate>comparing(entry -> day(entry).orElse(LocalDate.MAX))
+          .thenComparing(entry -> time(entry).orElse(LocalTime.MIN));
+
+  /** Sorts the entries chronologically. The sort is stable. */
+  public static Value.Rows sorted(List<Map<String, Value>> entries) {
+    List<Map<String, Value>> all = new ArrayList<>(entries);
+    all.sort(IN_ORDER);
+    return new Value.Rows(all);
+  }
+
+  /** Summarises the entries as a count and date range, since the full list could fill pages. */
+  static String summary(Value.Rows entries) {
+    String many =
+        entries.rows().size() == 1
+            ? "1 entry"
+            : String.format(Locale.UK, "%,d entries", entries.rows().size());
+    List<String> days =
+        entries.rows().stream()
+            .filter(entry -> day(entry).isPresent())
+            .sorted(IN_ORDER)
+            .flatMap(entry -> Optional.ofNullable(entry.get(DAY)).map(Value::words).stream())
+            .toList();
+    if (days.isEmpty()) {
+      return many;
+    }
+    String first = days.get(0);
+    String last = days.get(days.size() - 1);
+    return many + (first.equals(last) ? ", of " + first : ", " + first + " to " + last);
+  }
+}

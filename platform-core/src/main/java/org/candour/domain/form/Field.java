@@ -1,0 +1,270 @@
+package org.candour.domain.form;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * A typed question on a form, or a fact of a case.
+ *
+ * @param personal whether the answer is stored outside the journal so that it can be lawfully
+ *     erased; always true for text
+ * @param none the label of an explicit "none"; empty if that is not a valid answer
+ * @param open whether a bare yes or no is rejected
+ * @param parts the sub-questions for each member of a group; empty for other kinds
+ * @param ahead whether a date fact may be in the future
+ * @param most the maximum number of group members in one answer
+ * @param notBefore the fact whose date must not be later than this one
+ */
+public record Field(
+    String id,
+    String label,
+    Optional<String> hint,
+    FieldKind kind,
+    List<Option> options,
+    boolean personal,
+    Optional<String> none,
+    boolean open,
+    List<GroupSubfield> parts,
+    boolean ahead,
+    int most,
+    Optional<String> notBefore) {
+  /** The default maximum number of group members in one answer. */
+  public static final int MOST = 20;
+
+  /** The highest maximum a framework may set, because a page renders inputs for every member. */
+  public static final int MOST_EVER = 99;
+
+  public Field {
+    options = List.copyOf(options);
+    parts = List.copyOf(parts);
+    personal =
+        personal
+            || kind.alwaysPersonal()
+            || parts.stream().anyMatch(part -> part.field().personal());
+  }
+
+  /** Creates a simple field: not a group, with no "none" answer and no open-question check. */
+  public Field(
+      String id,
+      String label,
+      Optional<String> hint,
+      FieldKind kind,
+      List<Option> options,
+      boolean personal) {
+    this(id, label, hint, kind, options, personal, Optional.empty(), false, List.of(), false);
+  }
+
+  /** Creates a field whose groups have at most {@link #MOST} members. */
+  public Field(
+      String id,
+      String label,
+      Optional<String> hint,
+      FieldKind kind,
+      List<Option> options,
+      boolean personal,
+      Optional<String> none,
+      boolean open,
+      List<GroupSubfield> parts,
+      boolean ahead) {
+    this(
+        id, label, hint, kind, options, personal, none, open, parts, ahead, MOST, Optional.empty());
+  }
+
+  /** Returns a copy that allows future dates. */
+  public Field allowingFuture() {
+    return new Field(
+        id, label, hint, kind, options, personal, none, open, parts, true, most, notBefore);
+  }
+
+  /** Returns a copy with this maximum number of group members. */
+  public Field upTo(int members) {
+    return new Field(
+        id, label, hint, kind, options, personal, none, open, parts, ahead, members, notBefore);
+  }
+
+  /** Returns a copy with this text appended to the hint. */
+  public Field withHint(String words) {
+    return new Field(
+        id,
+        label,
+        Optional.of(hint.map(existingHint -> existingHint + " ").orElse("") + words),
+        kind,
+        options,
+        personal,
+        none,
+        open,
+        parts,
+        ahead,
+        most,
+        notBefore);
+  }
+
+  /** Returns a copy whose date must not be before that of another fact. */
+  public Field notBefore(String fact) {
+    return new Field(
+        id,
+        label,
+        hint,
+        kind,
+        options,
+        personal,
+        none,
+        open,
+        parts,
+        ahead,
+        most,
+        Optional.of(fact));
+  }
+
+  /** Rejects a date in the future unless the field allows one. Empty if the value is valid. */
+  public Optional<Reason> validateNotInFuture(Value value, Instant now) {
+    return ahead
+        ? Optional.empty()
+        : value
+            .moment()
+            .map(EventTime::start)
+            .or(() -> value.knownDay().map(day -> LondonTime.startOf(day.first())))
+            .filter(earliest -> earliest.isAfter(now))
+            .map(
+                later ->
+                    Reason.integrity(
+                            id,
+                            "“"
+                                + label
+                                + "” cannot lie in the future. You gave "
+                                + value.words()
+                                + ".")
+                        .withRemedy("Check the date. Leave it out while it is not known."));
+  }
+
+  /** Validates a value as an answer to this question. Empty if it is valid. */
+  public Optional<Reason> validate(Value value) {
+    Value otherValue = value.open();
+    if (otherValue instanceof Value.NotKnown || otherValue instanceof Value.Erased) {
+      return Optional.empty();
+    }
+    if (otherValue instanceof Value.Nil) {
+      return none.isPresent()
+          ? Optional.empty()
+          : Optional.of(Reason.input(id, "“" + label + "” is not answered with “none”."));
+    }
+    if (!accepts(otherValue)) {
+      return Optional.of(Reason.input(id, "“" + label + "” " + kind.asks(options)));
+    }
+    return otherValue instanceof Value.Rows rows ? validate(rows) : rejectBareYesOrNo(otherValue);
+  }
+
+  private boolean accepts(Value value) {
+    return kind.takes(value)
+        && (!(value instanceof Value.Choice choice)
+            || options.stream().anyMatch(o -> o.id().equals(choice.option())));
+  }
+
+  private Optional<Reason> rejectBareYesOrNo(Value value) {
+    return open && value instanceof Value.Text text && OpenQuestion.isBareYesOrNo(text.text())
+        ? Optional.of(
+            Reason.input(id, "“" + label + "” takes more than yes or no.")
+                .withRemedy("Say what you know, in words."))
+        : Optional.empty();
+  }
+
+  private Optional<Reason> validate(Value.Rows rows) {
+    if (rows.rows().size() > most) {
+      return Optional.of(Reason.input(id, "“" + label + "” takes at most " + most + " entries."));
+    }
+    return IntStream.range(0, rows.rows().size())
+        .boxed()
+        .flatMap(number -> validate(number + 1, rows.rows().get(number)).stream())
+        .findFirst();
+  }
+
+  private Optional<Reason> validate(int number, Map<String, Value> row) {
+    Optional<String> unknown =
+        row.keySet().stream().filter(this::isUnknownPart).sorted().findFirst();
+    return unknown
+        .map(part -> entryError(number, "“" + part + "” is not asked."))
+        .or(() -> parts.stream().flatMap(part -> validate(number, part, row).stream()).findFirst());
+  }
+
+  private boolean isUnknownPart(String part) {
+    return parts.stream().noneMatch(groupSubfield -> groupSubfield.field().id().equals(part));
+  }
+
+  private Optional<Reason> validate(int number, GroupSubfield part, Map<String, Value> row) {
+    Value value = row.get(part.field().id());
+    if (value == null || isBlank(value)) {
+      return part.needed()
+          ? Optional.of(
+              entryError(number, "“" + part.field().label() + "” has no answer.")
+                  .withRemedy("Answer it, or say that it is not known."))
+          : Optional.empty();
+    }
+    return part.field()
+        .validate(value)
+        .map(
+            reason ->
+                reason
+                    .remedy()
+                    .map(entryError(number, reason.says())::withRemedy)
+                    .orElse(entryError(number, reason.says())));
+  }
+
+  private Reason entryError(int number, String says) {
+    return Reason.input(id, "“" + label + "”, entry " + number + ": " + says);
+  }
+
+  /** Returns whether the value is blank text or has no rows. */
+  static boolean isBlank(Value value) {
+    return (value.open() instanceof Value.Text text && text.text().isBlank())
+        || (value.open() instanceof Value.Rows rows && rows.rows().isEmpty());
+  }
+
+  /** Returns an option's label, or the id if there is no such option. */
+  public String labelOf(String option) {
+    return options.stream()
+        .filter(o -> o.id().equals(option))
+        .map(Option::label)
+        .findFirst()
+        .orElse(option);
+  }
+
+  /** Formats a value for display, using this field's labels for choices and for "none". */
+  public String words(Value value) {
+    Value otherValue = value.open();
+    if (otherValue instanceof Value.Choice choice) {
+      return labelOf(choice.option());
+    }
+    if (otherValue instanceof Value.Nil) {
+      return none.orElse(otherValue.words());
+    }
+    return otherValue instanceof Value.Rows rows
+        ? kind == FieldKind.CHRONOLOGY ? Chronology.summary(rows) : words(rows)
+        : value.words();
+  }
+
+  private String words(Value.Rows rows) {
+    return IntStream.range(0, rows.rows().size())
+        .mapToObj(number -> (number + 1) + ". " + words(rows.rows().get(number)))
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Formats one member of a group for display. */
+  public String words(Map<String, Value> row) {
+    return parts.stream()
+        .map(GroupSubfield::field)
+        .flatMap(
+            part ->
+                Optional.ofNullable(row.get(part.id()))
+                    .map(value -> part.label() + ": " + part.words(value))
+                    .stream())
+        .collect(Collectors.joining("; ", "", "."));
+  }
+}

@@ -1,0 +1,107 @@
+package org.candour.domain.form;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.candour.domain.criteria.Value;
+
+/** The data type of a field. Every kind also accepts "not known". */
+public enum FieldKind {
+  YES_NO(Value.YesNo.class, "takes yes, no or not known"),
+  CHOICE(Value.Choice.class, "takes one of"),
+  DAY(
+      Value.Moment.class,
+      "takes a date, such as 14 1 2026, or as much of it as is known: the month and year, or the"
+          + " year"),
+  MOMENT(Value.Moment.class, "takes a date, with a time if you know it"),
+  NUMBER(Value.Whole.class, "takes a whole number"),
+  TEXT(Value.Text.class, "takes text of one line, of at most 200 characters"),
+  NARRATIVE(Value.Text.class, "takes text of at most 20,000 characters"),
+  GROUP(Value.Rows.class, "takes one entry for each"),
+  CHRONOLOGY(Value.Rows.class, "takes one entry for each thing that happened");
+
+  /** The maximum length of single-line text, in characters. */
+  public static final int LONGEST_TEXT = 200;
+
+  /** The maximum length of a narrative, in characters. */
+  public static final int LONGEST_NARRATIVE = 20_000;
+
+  private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
+
+  private final Class<? extends Value> takes;
+  private final String asks;
+
+  FieldKind(Class<? extends Value> takes, String asks) {
+    this.takes = takes;
+    this.asks = asks;
+  }
+
+  /**
+   * Parses text as an answer of this kind, or returns empty if it is not one. Dates and rows are
+   * not handled here: the pages, the REST API and framework examples each parse their own format.
+   */
+  public Optional<Value> read(String text) {
+    return switch (this) {
+      case YES_NO ->
+          text.equals("yes") || text.equals("no")
+              ? Optional.of(new Value.YesNo(text.equals("yes")))
+              : Optional.empty();
+      case CHOICE -> Optional.of(new Value.Choice(text));
+      case NUMBER -> parseWholeNumber(text);
+      case TEXT, NARRATIVE -> Optional.of(new Value.Text(text));
+      case DAY, MOMENT, GROUP, CHRONOLOGY -> Optional.empty();
+    };
+  }
+
+  private static Optional<Value> parseWholeNumber(String text) {
+    try {
+      return WHOLE.matcher(text).matches()
+          ? Optional.of(new Value.Whole(Long.parseLong(text)))
+          : Optional.empty();
+    } catch (NumberFormatException tooLarge) {
+      return Optional.empty();
+    }
+  }
+
+  boolean takes(Value value) {
+    return value instanceof Value.Text text
+        ? takes == Value.Text.class && isValidText(text.text())
+        : takes.isInstance(value) || (this == DAY && value instanceof Value.Partly);
+  }
+
+  private boolean isValidText(String text) {
+    return this == TEXT
+        ? TextInput.length(text) <= LONGEST_TEXT
+            && text.codePoints().noneMatch(FieldKind::isIllegalInSingleLine)
+        : TextInput.length(text) <= LONGEST_NARRATIVE
+            && text.codePoints().noneMatch(FieldKind::isUnstorable);
+  }
+
+  /** Detects line breaks, control characters, unpaired surrogates and bidirectional overrides. */
+  private static boolean isIllegalInSingleLine(int c) {
+    return switch (Character.getType(c)) {
+      case Character.CONTROL,
+          Character.SURROGATE,
+          Character.LINE_SEPARATOR,
+          Character.PARAGRAPH_SEPARATOR ->
+          true;
+      default -> (c >= 0x202A && c <= 0x202E) || (c >= 0x2066 && c <= 0x2069);
+    };
+  }
+
+  /** Detects NUL and unpaired surrogates, which cannot be stored unchanged. */
+  private static boolean isUnstorable(int c) {
+    return c == 0 || Character.getType(c) == Character.SURROGATE;
+  }
+
+  boolean alwaysPersonal() {
+    return this == TEXT || this == NARRATIVE;
+  }
+
+  String asks(List<Option> options) {
+    return this == CHOICE
+        ? options.stream().map(Option::label).collect(Collectors.joining(", ", asks + ": ", ""))
+        : asks;
+  }
+}

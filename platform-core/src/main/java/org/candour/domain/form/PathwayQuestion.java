@@ -1,0 +1,176 @@
+package org.candour.domain.form;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+
+/**
+ * A question put at one point of the pathway: on a referral, with a decision, when a duty is done.
+ *
+ * @param rule the rule that makes the answer compulsory; without one the answer is optional
+ * @param onlyFor the options of the decision it belongs to; empty: all of them
+ * @param onlyWhen the cases it is asked in; empty: all of them
+ * @param mustBe the answers that let the act through; empty: any answer, "none" included
+ * @param each the fact that has several entries, of which each is to have one here; empty: none
+ * @param unlessAnswered another question of the same form whose answer makes this one optional
+ */
+public record PathwayQuestion(
+    Field field,
+    Optional<Rule> rule,
+    Set<String> onlyFor,
+    Optional<Criterion> onlyWhen,
+    Set<String> mustBe,
+    Optional<Field> each,
+    Optional<String> unlessAnswered) {
+  public PathwayQuestion {
+    onlyFor = Set.copyOf(onlyFor);
+    mustBe = Set.copyOf(mustBe);
+  }
+
+  /** Creates a question that is not tied to the entries of a group fact. */
+  public PathwayQuestion(
+      Field field,
+      Optional<Rule> rule,
+      Set<String> onlyFor,
+      Optional<Criterion> onlyWhen,
+      Set<String> mustBe) {
+    this(field, rule, onlyFor, onlyWhen, mustBe, Optional.empty(), Optional.empty());
+  }
+
+  /** Returns the number of entries required, or empty if the facts do not determine it. */
+  public Optional<Integer> entries(Facts facts) {
+    return each.map(fact -> facts.of(fact.id()).open())
+        .filter(Value.Rows.class::isInstance)
+        .map(value -> ((Value.Rows) value).rows().size());
+  }
+
+  /**
+   * Adapts the question for a case's form: limits the number of entries and adds a hint saying what
+   * each is for.
+   */
+  public PathwayQuestion in(Facts facts) {
+    return entries(facts)
+        .map(
+            number ->
+                new PathwayQuestion(
+                    field
+                        .upTo(number)
+                        .withHint(
+                            "One entry for each of these, in the same order. "
+                                + each.map(fact -> fact.words(facts.of(fact.id()))).orElse("")),
+                    rule,
+                    onlyFor,
+                    onlyWhen,
+                    mustBe,
+                    each,
+                    unlessAnswered))
+        .orElse(this);
+  }
+
+  /** Returns whether the question is asked for this decision option and these facts. */
+  public boolean applies(String option, Facts facts) {
+    return (onlyFor.isEmpty() || onlyFor.contains(option))
+        && onlyWhen.map(c -> c.evaluate(facts).answer() == Answer.YES).orElse(true);
+  }
+
+  /**
+   * Validates the answer to this question. For a missing answer the reason cites the rule but omits
+   * its text, because several questions may share one rule.
+   */
+  public Optional<Reason> validate(Map<String, Value> answers) {
+    Value value = answers.get(field.id());
+    if (value == null || Field.isBlank(value)) {
+      if (isExcusedBy(answers)) {
+        return Optional.empty();
+      }
+      return rule.map(
+          r ->
+              Reason.of(r, field.id(), "“" + field.label() + "” has no answer.")
+                  .withRemedy(
+                      field
+                          .none()
+                          .map(none -> "Answer it, or choose “" + none + "”.")
+                          .orElse("Answer it. If there is nothing to report, say so.")));
+    }
+    return field.validate(value).or(() -> checkAllowedAnswer(value.open()));
+  }
+
+  /** Whether the question that may be answered in place of this one has an answer. */
+  public boolean isExcusedBy(Map<String, Value> answers) {
+    return unlessAnswered.map(answers::get).filter(value -> !Field.isBlank(value)).isPresent();
+  }
+
+  /**
+   * Validates the answer and also checks that it has one entry for each entry of the related fact.
+   */
+  public Optional<Reason> validate(Map<String, Value> answers, Facts facts) {
+    return validate(answers)
+        .or(
+            () ->
+                entries(facts)
+                    .filter(
+                        number ->
+                            givenEntryCount(answers)
+                                .filter(givenCount -> !givenCount.equals(number))
+                                .isPresent())
+                    .map(
+                        number ->
+                            entryCountMismatch(number, givenEntryCount(answers).orElseThrow())));
+  }
+
+  private Optional<Integer> givenEntryCount(Map<String, Value> answers) {
+    return Optional.ofNullable(answers.get(field.id()))
+        .map(Value::open)
+        .filter(Value.Rows.class::isInstance)
+        .map(value -> ((Value.Rows) value).rows().size());
+  }
+
+  private Reason entryCountMismatch(int number, int given) {
+    return Reason.input(
+            field.id(),
+            "“"
+                + field.label()
+                + "” takes one entry for each of “"
+                + each.map(Field::label).orElse("")
+                + "”: there are "
+                + number
+                + ", and you gave "
+                + given
+                + ".")
+        .withRemedy("Give them in the same order. Where there is nothing to say, say so.");
+  }
+
+  private Optional<Reason> checkAllowedAnswer(Value value) {
+    return mustBe.isEmpty() || mustBe.contains(code(value))
+        ? Optional.empty()
+        : rule.map(
+            r ->
+                Reason.of(
+                        r,
+                        field.id(),
+                        "“" + field.label() + "” " + describeAnswer(value) + r.says())
+                    .withRemedy("Answer it differently once that is so."));
+  }
+
+  /**
+   * Describes the answer without personal data, because a reason may be stored permanently as a
+   * flag.
+   */
+  private String describeAnswer(Value value) {
+    return field.personal()
+        ? "is not answered as it has to be. "
+        : "is answered " + field.labelOf(code(value)) + ". ";
+  }
+
+  private static String code(Value value) {
+    return value instanceof Value.YesNo yesNo
+        ? yesNo.yes() ? "yes" : "no"
+        : value instanceof Value.Choice choice ? choice.option() : value.words();
+  }
+}

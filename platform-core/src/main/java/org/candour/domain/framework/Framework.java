@@ -1,0 +1,420 @@
+package org.candour.domain.framework;
+
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Eligibility;
+import org.candour.domain.body.Exclusion;
+import org.candour.domain.body.Post;
+import org.candour.domain.body.Register;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.form.Field;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ReminderSchedule;
+import org.candour.domain.pathway.RetentionRules;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.CountingConvention;
+
+/**
+ * One version of a partnership's policy. It is immutable once published and takes effect on a date
+ * (Europe/London).
+ *
+ * @param assumedCounting present if the counting convention is an interpretation for the
+ *     partnership to confirm
+ * @param bankHolidays the region whose bank holidays are non-working days
+ * @param words the partnership's own terms for shared concepts
+ * @param appointmentAsks the questions that may be asked about an appointee
+ * @param tags the label of each tag used on agencies, posts and seats
+ * @param beside the additional rules cited by its sections
+ * @param rules all rules by id, including those on bodies and chairs and purely informative ones
+ * @param duties the duties outside any one review, including those of bodies, by id
+ * @param occasions the events that trigger duties outside a review, by id
+ * @param ofCase the duties of the case itself, whichever review follows; empty if there are none
+ * @param papers the papers compiled in a review, with their sources and readers, by id
+ * @param access the rules on access to cases
+ * @param approving the posts whose holders approve policy changes; empty if not set
+ * @param reminders when users are reminded of their tasks
+ * @param retention how long records are retained
+ */
+public record Framework(
+    PartnershipId partnership,
+    String name,
+    int version,
+    LocalDate inForceFrom,
+    String changes,
+    CountingConvention counting,
+    Optional<String> assumedCounting,
+    String bankHolidays,
+    Map<String, String> words,
+    Map<String, Agency> agencies,
+    Map<String, Post> posts,
+    Map<String, Constitution> bodies,
+    Map<String, Field> facts,
+    Map<String, ReviewType> reviews,
+    Map<String, EscalationPath> ladders,
+    Map<String, Rule> rules,
+    Map<String, Field> appointmentAsks,
+    Map<String, RecurringDuty> duties,
+    Map<String, Occasion> occasions,
+    Map<String, Paper> papers,
+    Map<String, String> tags,
+    List<AdditionalRules> beside,
+    Optional<ReviewType> ofCase,
+    CaseAccessRules access,
+    Set<String> approving,
+    ReminderSchedule reminders,
+    RetentionRules retention) {
+  public Framework {
+    words = PartsById.of(words);
+    agencies = PartsById.of(agencies);
+    posts = PartsById.of(posts);
+    bodies = PartsById.of(bodies);
+    facts = PartsById.of(facts);
+    reviews = PartsById.of(reviews);
+    ladders = PartsById.of(ladders);
+    rules = PartsById.of(rules);
+    appointmentAsks = PartsById.of(appointmentAsks);
+    duties = PartsById.of(duties);
+    occasions = PartsById.of(occasions);
+    papers = PartsById.of(papers);
+    tags = PartsById.of(tags);
+    beside = List.copyOf(beside);
+    approving = Collections.unmodifiableSet(new LinkedHashSet<>(approving));
+  }
+
+  /** Creates a framework with no approvers, the default reminders and no retention rules. */
+  public Framework(
+      PartnershipId partnership,
+      String name,
+      int version,
+      LocalDate inForceFrom,
+      String changes,
+      CountingConvention counting,
+      Optional<String> assumedCounting,
+      String bankHolidays,
+      Map<String, String> words,
+      Map<String, Agency> agencies,
+      Map<String, Post> posts,
+      Map<String, Constitution> bodies,
+      Map<String, Field> facts,
+      Map<String, ReviewType> reviews,
+      Map<String, EscalationPath> ladders,
+      Map<String, Rule> rules,
+      Map<String, Field> appointmentAsks,
+      Map<String, RecurringDuty> duties,
+      Map<String, Occasion> occasions,
+      Map<String, Paper> papers,
+      Map<String, String> tags,
+      List<AdditionalRules> beside,
+      Optional<ReviewType> ofCase,
+      CaseAccessRules access) {
+    this(
+        partnership,
+        name,
+        version,
+        inForceFrom,
+        changes,
+        counting,
+        assumedCounting,
+        bankHolidays,
+        words,
+        agencies,
+        posts,
+        bodies,
+        facts,
+        reviews,
+        ladders,
+        rules,
+        appointmentAsks,
+        duties,
+        occasions,
+        papers,
+        tags,
+        beside,
+        ofCase,
+        access,
+        Set.of(),
+        ReminderSchedule.defaults(),
+        RetentionRules.notSet());
+  }
+
+  /** Creates a framework with no appointment questions and no duties outside reviews. */
+  public Framework(
+      PartnershipId partnership,
+      String name,
+      int version,
+      LocalDate inForceFrom,
+      String changes,
+      CountingConvention counting,
+      Optional<String> assumedCounting,
+      String bankHolidays,
+      Map<String, String> words,
+      Map<String, Agency> agencies,
+      Map<String, Post> posts,
+      Map<String, Constitution> bodies,
+      Map<String, Field> facts,
+      Map<String, ReviewType> reviews,
+      Map<String, EscalationPath> ladders,
+      Map<String, Rule> rules) {
+    this(
+        partnership,
+        name,
+        version,
+        inForceFrom,
+        changes,
+        counting,
+        assumedCounting,
+        bankHolidays,
+        words,
+        agencies,
+        posts,
+        bodies,
+        facts,
+        reviews,
+        ladders,
+        rules,
+        Map.of(),
+        Map.of(),
+        Map.of(),
+        Map.of(),
+        Map.of(),
+        List.of(),
+        Optional.empty(),
+        CaseAccessRules.notSet());
+  }
+
+  /** Returns a copy with another version number and effective date. */
+  public Framework as(int number, LocalDate from) {
+    return new Framework(
+        partnership,
+        name,
+        number,
+        from,
+        changes,
+        counting,
+        assumedCounting,
+        bankHolidays,
+        words,
+        agencies,
+        posts,
+        bodies,
+        facts,
+        reviews,
+        ladders,
+        rules,
+        appointmentAsks,
+        duties,
+        occasions,
+        papers,
+        tags,
+        beside,
+        ofCase,
+        access,
+        approving,
+        reminders,
+        retention);
+  }
+
+  /** Returns all review types, followed by the duties of the case itself. */
+  public List<ReviewType> pathways() {
+    return Stream.concat(reviews.values().stream(), ofCase.stream()).toList();
+  }
+
+  /** Finds a review type, or the duties of the case itself, by id. */
+  public Optional<ReviewType> pathway(String id) {
+    return Optional.ofNullable(reviews.get(id))
+        .or(() -> ofCase.filter(type -> type.id().equals(id)));
+  }
+
+  /** Returns the ids of the bodies whose meeting calendars are used to calculate deadlines. */
+  public Set<String> calendarsRead() {
+    Set<String> all = new HashSet<>(calendarsRead(ofCase.stream()));
+    all.addAll(
+        PartsById.of(reviews).derived("calendars", () -> calendarsRead(reviews.values().stream())));
+    return all;
+  }
+
+  private static Set<String> calendarsRead(Stream<ReviewType> types) {
+    return types
+        .flatMap(type -> type.steps().stream())
+        .flatMap(step -> step.limits().stream())
+        .flatMap(limit -> limit.shape().anchors().stream())
+        .flatMap(DeadlineAnchor::parts)
+        .filter(anchor -> anchor instanceof DeadlineAnchor.NextMeeting next && next.anyOfIts())
+        .map(anchor -> ((DeadlineAnchor.NextMeeting) anchor).body())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the questions of all pathways. Ids are not necessarily unique. */
+  public List<Field> questions() {
+    return pathways().stream().flatMap(ReviewType::questions).toList();
+  }
+
+  /** Finds the fact with this id, or else the first question with it. */
+  public Optional<Field> field(String id) {
+    return Optional.ofNullable(facts.get(id))
+        .or(
+            () ->
+                Optional.ofNullable(
+                    PartsById.of(reviews).derived("questions", this::reviewQuestionsById).get(id)))
+        .or(
+            () ->
+                ofCase.stream()
+                    .flatMap(ReviewType::questions)
+                    .filter(field -> field.id().equals(id))
+                    .findFirst());
+  }
+
+  private Map<String, Field> reviewQuestionsById() {
+    return reviews.values().stream()
+        .flatMap(ReviewType::questions)
+        .collect(Collectors.toMap(Field::id, field -> field, (first, later) -> first));
+  }
+
+  public Optional<Body> body(String id) {
+    return Optional.ofNullable(bodies.get(id)).map(Constitution::body);
+  }
+
+  /** Returns the context needed to resolve who may act for an owner. */
+  public Owner.ResolutionContext seats(Appointments appointments, Facts facts) {
+    Map<String, Body> plain = PartsById.of(bodies).derived("plain", this::plainBodies);
+    return new Owner.ResolutionContext(register(), plain, appointments, facts, scrutinyPosts());
+  }
+
+  /** Returns the agencies and posts, for looking up display names. */
+  public Register register() {
+    return new Register(List.copyOf(agencies.values()), List.copyOf(posts.values()));
+  }
+
+  private Map<String, Body> plainBodies() {
+    return bodies.entrySet().stream()
+        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, e -> e.getValue().body()));
+  }
+
+  /** Returns the ids of the posts that run the partnership, in framework order. */
+  public Set<String> running() {
+    return PartsById.of(posts).derived("running", () -> posts(Post::runs));
+  }
+
+  /** Returns the ids of the posts that scrutinise the partnership, in framework order. */
+  public Set<String> scrutinyPosts() {
+    return PartsById.of(posts).derived("scrutinising", () -> posts(Post::scrutinises));
+  }
+
+  private Set<String> posts(Predicate<Post> which) {
+    return posts.values().stream()
+        .filter(which)
+        .map(Post::id)
+        .collect(
+            Collectors.collectingAndThen(
+                Collectors.toCollection(LinkedHashSet<String>::new), Collections::unmodifiableSet));
+  }
+
+  /**
+   * Returns the posts whose holders may make this appointment: those named on the post or seat, or
+   * else on the seat's body. If empty, the business unit appoints.
+   */
+  public Set<String> appointers(Holding holding) {
+    return eligibilityFor(holding)
+        .map(Eligibility::by)
+        .filter(by -> !by.isEmpty())
+        .findFirst()
+        .<Set<String>>map(LinkedHashSet::new)
+        .orElse(Set.of());
+  }
+
+  /**
+   * Returns the ids of the declarations required for this appointment: its questions and those that
+   * its exclusions depend on.
+   */
+  public Set<String> requiredDeclarations(Holding holding) {
+    boolean deputy = holding instanceof Deputises;
+    Set<String> ids = new LinkedHashSet<>();
+    Stream.concat(eligibilityFor(holding), inheritedEligibility(holding))
+        .forEach(
+            asked -> {
+              ids.addAll(asked.asks());
+              asked.notIf().stream()
+                  .filter(exclusion -> deputy || !exclusion.deputiesOnly())
+                  .filter(Exclusion.Declared.class::isInstance)
+                  .flatMap(exclusion -> ((Exclusion.Declared) exclusion).when().factIds())
+                  .forEach(ids::add);
+            });
+    return ids;
+  }
+
+  /**
+   * Returns the eligibility rules of the seats that come with a post, since they also apply to its
+   * holder.
+   */
+  private Stream<Eligibility> inheritedEligibility(Holding holding) {
+    return holding instanceof HoldsPost holds
+        ? bodies.values().stream()
+            .map(Constitution::body)
+            .flatMap(
+                body ->
+                    body.seats().stream()
+                        .filter(seat -> seat.posts().contains(holds.post()))
+                        .flatMap(seat -> Stream.of(seat.eligibility(), body.eligibility())))
+        : Stream.empty();
+  }
+
+  /** Returns all posts that the framework names as making appointments. */
+  public Set<String> appointing() {
+    return Stream.concat(
+            posts.values().stream().map(Post::eligibility),
+            bodies.values().stream()
+                .map(Constitution::body)
+                .flatMap(
+                    body ->
+                        Stream.concat(
+                            Stream.of(body.eligibility()),
+                            body.seats().stream().map(Seat::eligibility))))
+        .flatMap(asked -> asked.by().stream())
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private Stream<Eligibility> eligibilityFor(Holding holding) {
+    if (holding instanceof HoldsPost holds) {
+      return Optional.ofNullable(posts.get(holds.post())).map(Post::eligibility).stream();
+    }
+    if (holding instanceof HoldsSeat holds) {
+      return seatEligibility(holds.body(), holds.seat());
+    }
+    return holding instanceof Deputises holds
+        ? seatEligibility(holds.body(), holds.seat())
+        : Stream.empty();
+  }
+
+  private Stream<Eligibility> seatEligibility(String body, String seat) {
+    return body(body).stream()
+        .flatMap(
+            otherBody ->
+                Stream.concat(
+                    otherBody.seat(seat).map(Seat::eligibility).stream(),
+                    Stream.of(otherBody.eligibility())));
+  }
+}

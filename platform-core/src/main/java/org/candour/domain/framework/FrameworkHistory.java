@@ -1,0 +1,60 @@
+package org.candour.domain.framework;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * All published versions of a partnership's framework. No two take effect on the same day.
+ *
+ * @param versions the past, current and future versions
+ * @param everybodyUntil the time until which every member of an involved agency had access to a
+ *     case, whatever the version said; empty if that never applied here
+ * @param withdrawn versions withdrawn before their effective date. They are never in force, but a
+ *     future-dated entry may have been validated against one
+ */
+public record FrameworkHistory(
+    List<Framework> versions, Optional<Instant> everybodyUntil, List<Framework> withdrawn) {
+  public FrameworkHistory {
+    versions = versions.stream().sorted(Comparator.comparing(Framework::inForceFrom)).toList();
+    withdrawn = List.copyOf(withdrawn);
+  }
+
+  /** Creates a history with no withdrawn versions. */
+  public FrameworkHistory(List<Framework> versions, Optional<Instant> everybodyUntil) {
+    this(versions, everybodyUntil, List.of());
+  }
+
+  /** Creates a history in which agency-wide access to cases never applied. */
+  public FrameworkHistory(List<Framework> versions) {
+    this(versions, Optional.empty());
+  }
+
+  /** Returns the version in force on a day. */
+  public Optional<Framework> on(LocalDate day) {
+    return versions.stream()
+        .filter(f -> !f.inForceFrom().isAfter(day))
+        .reduce((first, second) -> second);
+  }
+
+  /** Finds a version by number, including withdrawn versions. */
+  public Optional<Framework> version(int number) {
+    for (Framework version : versions) {
+      if (version.version() == number) {
+        return Optional.of(version);
+      }
+    }
+    return withdrawn.stream().filter(framework -> framework.version() == number).findFirst();
+  }
+
+  /** Returns the highest version number used, or 0 if there is none. */
+  public int newest() {
+    return Stream.concat(versions.stream(), withdrawn.stream())
+        .mapToInt(Framework::version)
+        .max()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,21 @@
+package org.candour.domain.journal;
+
+import java.util.Optional;
+
+/**
+ * A flag attached to an entry when it is validated. It names no person and contains no personal
+ * data.
+ */
+public record EntryFlag(Kind kind, Optional<String> rule, String says) {
+  /** The kind of flag. */
+  public enum Kind {
+    /** Done after the deadline. Lateness is flagged, never refused. */
+    LATE,
+    /** A reported event broke a blocking rule, so it has no effect. */
+    BREACH,
+    /** A rule was overridden with the reason it requires. */
+    OVERRIDDEN,
+    /** For information only. */
+    NOTE
+  }
+}

@@ -1,0 +1,18 @@
+package org.candour.domain.journal;
+
+/** An immutable journal entry. Its sequence number ({@code place}) starts at 1 and has no gaps. */
+public record JournalEntry(
+    JournalSubject subject, long place, EntryMetadata stamp, JournalEvent what, Verdict verdict) {
+  /**
+   * Returns whether the event takes effect: it was accepted, or it is a report that broke no
+   * blocking rule.
+   */
+  public boolean effective() {
+    return verdict.effective();
+  }
+
+  /** Returns a copy with another event. */
+  public JournalEntry withEvent(JournalEvent other) {
+    return new JournalEntry(subject, place, stamp, other, verdict);
+  }
+}

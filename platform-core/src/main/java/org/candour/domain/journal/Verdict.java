@@ -1,0 +1,23 @@
+package org.candour.domain.journal;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.domain.criteria.Finding;
+
+/**
+ * The result of validating an entry once, against the versions in its metadata.
+ *
+ * @param criteria the result of every sub-condition at that time, by rule id. It omits the values,
+ *     so it survives erasure
+ */
+public record Verdict(boolean effective, List<EntryFlag> marks, Map<String, Finding> criteria) {
+  public Verdict {
+    marks = List.copyOf(marks);
+    criteria = Map.copyOf(criteria);
+  }
+
+  /** Returns an accepted verdict with no flags. */
+  public static Verdict plain() {
+    return new Verdict(true, List.of(), Map.of());
+  }
+}

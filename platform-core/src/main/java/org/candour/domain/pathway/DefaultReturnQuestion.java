@@ -1,0 +1,49 @@
+package org.candour.domain.pathway;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+
+/**
+ * Adds a free-text question when a framework asks agencies for information but defines no question.
+ * It is optional, so it adds no rule.
+ */
+final class DefaultReturnQuestion {
+  private static final Field FIELD =
+      new Field(
+          "what-is-known",
+          "What does your agency know?",
+          Optional.of("Write it here, attach files, or do both."),
+          FieldKind.NARRATIVE,
+          List.of(),
+          true);
+
+  private DefaultReturnQuestion() {}
+
+  /** Appends the default question if none of these applies to the first response option. */
+  static List<PathwayQuestion> addIfMissing(List<PathwayQuestion> asks, List<Option> answers) {
+    Optional<String> first = answers.stream().map(Option::id).findFirst();
+    boolean asked =
+        asks.stream()
+            .anyMatch(
+                ask ->
+                    ask.onlyFor().isEmpty() || first.filter(ask.onlyFor()::contains).isPresent());
+    return asked
+        ? asks
+        : Stream.concat(
+                asks.stream(),
+                Stream.of(
+                    new PathwayQuestion(
+                        FIELD,
+                        Optional.empty(),
+                        first.map(Set::of).orElse(Set.of()),
+                        Optional.empty(),
+                        Set.of())))
+            .toList();
+  }
+}

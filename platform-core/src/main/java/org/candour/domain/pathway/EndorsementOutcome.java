@@ -1,0 +1,40 @@
+package org.candour.domain.pathway;
+
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One possible response of an endorser, and its effect.
+ *
+ * @param sequel its effect on the review
+ * @param rulesOut options that the returned decision may not choose again
+ * @param instead the option that replaces the decision; empty if it is unchanged
+ * @param restStands whether only the returned decision and this endorsement are repeated; otherwise
+ *     all endorsers are asked again and later steps are redone
+ */
+public record EndorsementOutcome(
+    String id,
+    String label,
+    Effect effect,
+    OutcomeEffect sequel,
+    Set<String> rulesOut,
+    Optional<String> instead,
+    boolean restStands) {
+  public EndorsementOutcome {
+    rulesOut = Set.copyOf(rulesOut);
+  }
+
+  /** Creates an outcome that passes or returns the decision without replacing it. */
+  public EndorsementOutcome(
+      String id, String label, Effect effect, OutcomeEffect sequel, Set<String> rulesOut) {
+    this(id, label, effect, sequel, rulesOut, Optional.empty(), false);
+  }
+
+  /** The outcome's effect on the decision. */
+  public enum Effect {
+    /** The decision is upheld and the review continues. */
+    PASSES,
+    /** The decision goes back to the decision maker, who must decide again. */
+    RETURNS
+  }
+}

@@ -1,0 +1,275 @@
+package org.candour.domain.pathway;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Chair;
+import org.candour.domain.body.Register;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.tenancy.PersonId;
+
+/**
+ * The party that owes a duty or may take a step. Rules refer to posts, tags and bodies; people hold
+ * posts for a period.
+ */
+public sealed interface Owner {
+  /** Returns the owner's name in the framework. */
+  String name();
+
+  /** Returns the name as used in a sentence, such as "the Chief Nurse". */
+  String said();
+
+  private static String withArticle(String name) {
+    return name.startsWith("the ") ? name : "the " + name;
+  }
+
+  /** Returns a short, stable code for deadline rows and filters. */
+  String code();
+
+  /** Returns whether the person may act for this owner on that day. */
+  boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in);
+
+  /**
+   * The context needed to resolve who may act for an owner.
+   *
+   * @param scrutinising the ids of the scrutiny posts
+   */
+  record ResolutionContext(
+      Register register,
+      Map<String, Body> bodies,
+      Appointments appointments,
+      Facts facts,
+      Set<String> scrutinising) {
+
+    /** Returns a copy with these scrutiny posts. */
+    public ResolutionContext scrutinisedBy(Set<String> posts) {
+      return new ResolutionContext(register, bodies, appointments, facts, posts);
+    }
+
+    /**
+     * Returns whether the person acts for the agency. A scrutineer acts for none, regardless of
+     * employer.
+     */
+    boolean worksFor(PersonId person, LocalDate day, String agency) {
+      return appointments.agenciesOf(person, day).contains(agency)
+          && appointments.postsOf(person, day).stream().noneMatch(scrutinising::contains);
+    }
+  }
+
+  /** All staff of agencies with this tag. */
+  record AgencyTagged(String tag, String name) implements Owner {
+    @Override
+    public String said() {
+      return name;
+    }
+
+    @Override
+    public String code() {
+      return "tag:" + tag;
+    }
+
+    @Override
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      return in.register().agencies().stream()
+          .anyMatch(a -> a.tags().contains(tag) && in.worksFor(person, day, a.id()));
+    }
+  }
+
+  /** All staff of one agency. */
+  record OfAgency(String agency, String name) implements Owner {
+    @Override
+    public String said() {
+      return name;
+    }
+
+    @Override
+    public String code() {
+      return "agency:" + agency;
+    }
+
+    @Override
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      return in.worksFor(person, day, agency);
+    }
+  }
+
+  /** The holder of a post. */
+  record HolderOf(String post, String name) implements Owner {
+    @Override
+    public String said() {
+      return withArticle(name);
+    }
+
+    @Override
+    public String code() {
+      return "post:" + post;
+    }
+
+    @Override
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      return in.appointments().postsOf(person, day).contains(post);
+    }
+  }
+
+  /** A body, meaning any person who may take a seat in it for this case. */
+  record OfBody(String body, String name) implements Owner {
+    @Override
+    public String said() {
+      return withArticle(name);
+    }
+
+    @Override
+    public String code() {
+      return "body:" + body;
+    }
+
+    @Override
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      Body otherBody = in.bodies().get(body);
+      return otherBody != null
+          && new SeatResolver(in.register(), otherBody, in.appointments())
+              .of(person, name, day, in.facts())
+              .seated();
+    }
+  }
+
+  /** The chair of a body, as determined by its chair rule for this case. */
+  record ChairOf(String body, String name) implements Owner {
+    @Override
+    public String said() {
+      return name;
+    }
+
+    @Override
+    public String code() {
+      return "chair:" + body;
+    }
+
+    @Override
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      Body otherBody = in.bodies().get(body);
+      return otherBody != null
+          && chairs(
+              otherBody, otherBody.chair().chair(in.facts(), day, in.register()), person, day, in);
+    }
+  }
+
+  private static boolean chairs(
+      Body body, Chair chair, PersonId person, LocalDate day, ResolutionContext in) {
+    return chair.posts().stream().anyMatch(in.appointments().postsOf(person, day)::contains)
+        || chair.agency().map(a -> sitsFor(a, body, person, day, in)).orElse(false);
+  }
+
+  /** Where agencies chair in rotation, the chair is one of that agency's members with a voice. */
+  private static boolean sitsFor(
+      String agency, Body body, PersonId person, LocalDate day, ResolutionContext in) {
+    return in.worksFor(person, day, agency)
+        && new SeatResolver(in.register(), body, in.appointments())
+            .of(person, person.value(), day, in.facts()).offers().stream()
+                .anyMatch(offer -> offer.seat().countsOrVotes());
+  }
+
+  /** A set of agencies that each owe their own response. */
+  sealed interface ByAgency extends Owner {
+    /** Returns the agencies that owe a response, sorted by id, given those named as involved. */
+    SortedSet<String> asked(Set<String> involved, Register register);
+  }
+
+  /** Each agency that was named as involved. */
+  record EachInvolvedAgency(String name) implements ByAgency {
+    @Override
+    public SortedSet<String> asked(Set<String> involved, Register register) {
+      return new TreeSet<>(involved);
+    }
+
+    @Override
+    public String said() {
+      return name;
+    }
+
+    @Override
+    public String code() {
+      return "involved";
+    }
+
+    @Override
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      return !in.appointments().agenciesOf(person, day).isEmpty();
+    }
+  }
+
+  /**
+   * Every agency of the partnership, or every agency with a tag, whether involved or not.
+   *
+   * @param tag empty for all agencies
+   */
+  record EveryAgency(Optional<String> tag, String name) implements ByAgency {
+    @Override
+    public SortedSet<String> asked(Set<String> involved, Register register) {
+      return register.agencies().stream()
+          .filter(agency -> tag.map(agency.tags()::contains).orElse(true))
+          .map(Agency::id)
+          .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Override
+    public String said() {
+      return name;
+    }
+
+    @Override
+    public String code() {
+      return "every";
+    }
+
+    @Override
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      return asked(Set.of(), in.register()).stream()
+          .anyMatch(agency -> in.worksFor(person, day, agency));
+    }
+  }
+
+  /** The referrer of the case, who can be notified but owes nothing. */
+  record WhoeverReferred(String name) implements Owner {
+    @Override
+    public String said() {
+      return name;
+    }
+
+    @Override
+    public String code() {
+      return "referrer";
+    }
+
+    @Override
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      return false;
+    }
+  }
+
+  /** A party outside the service, such as a national panel. Users report its responses. */
+  record Outside(String name) implements Owner {
+    @Override
+    public String said() {
+      return name;
+    }
+
+    @Override
+    public String code() {
+      return "outside";
+    }
+
+    @Override
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      return false;
+    }
+  }
+}

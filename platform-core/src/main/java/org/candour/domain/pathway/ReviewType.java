@@ -1,0 +1,195 @@
+package org.candour.domain.pathway;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.rule.Rule;
+
+/**
+ * A type of review: its criteria, who may refer, and its steps.
+ *
+ * @param concept its meaning in shared terms
+ * @param onlyWhen the cases it applies to
+ * @param prohibits what is forbidden in it
+ * @param blind for each step, the steps that its taker may not see until both are complete
+ * @param otherwise text saying where a case goes if this type does not apply; empty if not set
+ * @param until the last day for receiving referrals; empty if open-ended. Reviews already begun
+ *     continue
+ * @param mails step-specific email settings, by step
+ */
+public record ReviewType(
+    String id,
+    String name,
+    String concept,
+    Rule rule,
+    Optional<Criterion> onlyWhen,
+    List<WeightedCriterion> tests,
+    Referral referral,
+    List<Step> steps,
+    List<Prohibition> prohibits,
+    Optional<LocalDate> until,
+    Map<String, Set<String>> blind,
+    Optional<String> otherwise,
+    Map<String, StepMailSettings> mails) {
+  public ReviewType {
+    tests = List.copyOf(tests);
+    steps = StepList.of(steps);
+    prohibits = List.copyOf(prohibits);
+    blind = Map.copyOf(blind);
+    mails = Map.copyOf(mails);
+  }
+
+  /** Creates a review type with no step-specific email settings. */
+  public ReviewType(
+      String id,
+      String name,
+      String concept,
+      Rule rule,
+      Optional<Criterion> onlyWhen,
+      List<WeightedCriterion> tests,
+      Referral referral,
+      List<Step> steps,
+      List<Prohibition> prohibits,
+      Optional<LocalDate> until,
+      Map<String, Set<String>> blind,
+      Optional<String> otherwise) {
+    this(
+        id, name, concept, rule, onlyWhen, tests, referral, steps, prohibits, until, blind,
+        otherwise, Map.of());
+  }
+
+  /** Creates a review type with no prohibitions, blind steps or end date. */
+  public ReviewType(
+      String id,
+      String name,
+      String concept,
+      Rule rule,
+      Optional<Criterion> onlyWhen,
+      List<WeightedCriterion> tests,
+      Referral referral,
+      List<Step> steps) {
+    this(
+        id,
+        name,
+        concept,
+        rule,
+        onlyWhen,
+        tests,
+        referral,
+        steps,
+        List.of(),
+        Optional.empty(),
+        Map.of(),
+        Optional.empty());
+  }
+
+  /** The id of the case's own pathway, which is not a review. */
+  public static final String OF_CASE = "";
+
+  /**
+   * Creates the pathway for the duties of the case itself, whichever review follows. It has no
+   * criteria and begins with the first referral.
+   *
+   * @param duties at least one
+   */
+  public static ReviewType ofCase(List<Step> duties) {
+    return ofCase(duties, Map.of());
+  }
+
+  /** Creates the case's own pathway with step-specific email settings. */
+  public static ReviewType ofCase(List<Step> duties, Map<String, StepMailSettings> mails) {
+    Rule rule = duties.get(0).rule();
+    return new ReviewType(
+        OF_CASE,
+        "The case itself",
+        "case",
+        rule,
+        Optional.empty(),
+        List.of(),
+        new Referral(rule, List.of(), Set.of(), List.of(), Optional.empty()),
+        duties,
+        List.of(),
+        Optional.empty(),
+        Map.of(),
+        Optional.empty(),
+        mails);
+  }
+
+  public boolean isOfCase() {
+    return id.equals(OF_CASE);
+  }
+
+  /** Returns the step and all its direct and indirect successors. */
+  public Set<String> from(String step) {
+    return StepList.of(steps).from(step);
+  }
+
+  /** Whether one step comes before another, directly or through further steps. */
+  public boolean precedes(String earlier, String later) {
+    return !earlier.equals(later) && from(earlier).contains(later);
+  }
+
+  /** Returns the steps that must be done a minimum time before this one. */
+  public List<Step> aheadOf(String step) {
+    return StepList.of(steps).aheadOf(step);
+  }
+
+  /**
+   * Returns the deadlines implied by later steps' "not before" limits, each counted back from the
+   * later step's planned date.
+   */
+  public List<TimeLimit> impliedLimits(String step) {
+    return StepList.of(steps).impliedLimits(step);
+  }
+
+  /** Returns whether any time limit is counted from this step's planned date. */
+  public boolean countsFromPlanOf(String step) {
+    return StepList.of(steps).countsFromPlanOf(step);
+  }
+
+  /** Returns the fields of the referral and of all steps. */
+  public Stream<Field> questions() {
+    return Stream.concat(
+            referral.asks().stream(), steps.stream().flatMap(step -> step.asks().stream()))
+        .map(PathwayQuestion::field);
+  }
+
+  /** Returns a step's email settings, or the defaults. */
+  public StepMailSettings mails(String step) {
+    return mails.getOrDefault(step, StepMailSettings.defaults());
+  }
+
+  public Optional<Step> step(String step) {
+    return StepList.of(steps).byId(step);
+  }
+
+  /** Returns the steps by id, in framework order. */
+  public Map<String, Step> byId() {
+    return StepList.of(steps).byId();
+  }
+
+  /**
+   * The referral rules of a review type.
+   *
+   * @param by who may refer; empty means the staff of any agency in the partnership
+   * @param facts the case facts on the referral form
+   * @param asks the questions about the referral itself
+   */
+  public record Referral(
+      Rule rule,
+      List<Owner> by,
+      Set<String> facts,
+      List<PathwayQuestion> asks,
+      Optional<Rule> reasonRule) {
+    public Referral {
+      by = List.copyOf(by);
+      asks = List.copyOf(asks);
+    }
+  }
+}

@@ -1,0 +1,328 @@
+package org.candour.domain.pathway;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.rule.Rule;
+
+/** One step of a review's pathway. */
+public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endorsement {
+  /** Returns the id, unique within the review type. */
+  String id();
+
+  String name();
+
+  /** Returns the governing rule. */
+  Rule rule();
+
+  /** Returns the conditions under which the step applies and can begin. */
+  StepGuard guard();
+
+  /** Returns the time limits, each with its own rule. */
+  List<TimeLimit> limits();
+
+  /** Returns the party that owes or decides the step. */
+  Owner owner();
+
+  /** Returns the questions asked on completion. */
+  List<PathwayQuestion> asks();
+
+  /** Returns the effect of this outcome on the review, apart from enabling later steps. */
+  default OutcomeEffect sequel(String outcome) {
+    if (this instanceof Decision decision) {
+      return decision.option(outcome).map(DecisionOption::sequel).orElse(OutcomeEffect.none());
+    }
+    return this instanceof Endorsement endorsement
+        ? endorsement.outcome(outcome).map(EndorsementOutcome::sequel).orElse(OutcomeEffect.none())
+        : OutcomeEffect.none();
+  }
+
+  /**
+   * Whether its owner has to read the whole review: to decide, to endorse, or to carry the review
+   * out. Sending a notice, or answering for one agency, needs less.
+   */
+  default boolean needsWholeReview() {
+    if (!(this instanceof Obligation duty)) {
+      return true;
+    }
+    boolean named =
+        owner() instanceof Owner.HolderOf
+            || owner() instanceof Owner.OfBody
+            || owner() instanceof Owner.ChairOf;
+    return named && duty.tells().isEmpty();
+  }
+
+  /** Returns whether any outcome ends the review. */
+  default boolean mayClose() {
+    if (this instanceof Decision decision) {
+      return decision.options().stream().anyMatch(o -> o.sequel().closes());
+    }
+    return this instanceof Endorsement endorsement
+        && endorsement.outcomes().stream().anyMatch(o -> o.sequel().closes());
+  }
+
+  /** Returns the conditions that restrict individual parts of the step to certain cases. */
+  default Stream<Criterion> partly() {
+    return Stream.of(
+            limits().stream().flatMap(limit -> limit.onlyWhen().stream()),
+            guard().reasons().stream().flatMap(reason -> reason.onlyWhen().stream()),
+            this instanceof Decision decision
+                ? decision.businessWhen().stream()
+                : Stream.<Criterion>empty())
+        .flatMap(conditions -> conditions);
+  }
+
+  /** Returns the step's recurrence, if any. */
+  default Optional<TimeLimitShape.Again> again() {
+    return limits().stream()
+        .map(TimeLimit::shape)
+        .filter(TimeLimitShape.Again.class::isInstance)
+        .map(TimeLimitShape.Again.class::cast)
+        .findFirst();
+  }
+
+  /**
+   * A duty that an owner must perform.
+   *
+   * @param answers the possible responses, which never include silence; empty if it is simply done
+   *     or not
+   * @param tells who is notified by it; empty if it is not a notice
+   * @param byReferral whether the referral itself completes it
+   * @param involving the responses by which an agency declares itself involved; it is then treated
+   *     like a named agency
+   * @param agreedFirst whether an agency's response needs approval from one of its managers other
+   *     than the author
+   */
+  record Obligation(
+      String id,
+      String name,
+      Rule rule,
+      StepGuard guard,
+      List<TimeLimit> limits,
+      Owner owner,
+      List<PathwayQuestion> asks,
+      List<Option> answers,
+      List<Owner> tells,
+      boolean byReferral,
+      Set<String> involving,
+      boolean agreedFirst)
+      implements Step {
+    public Obligation {
+      limits = List.copyOf(limits);
+      answers = List.copyOf(answers);
+      asks =
+          owner instanceof Owner.ByAgency
+              ? DefaultReturnQuestion.addIfMissing(asks, answers)
+              : asks;
+      asks = List.copyOf(asks);
+      tells = List.copyOf(tells);
+      involving = Set.copyOf(involving);
+    }
+
+    /** Returns the names of those notified. */
+    public List<String> told() {
+      return tells.stream().map(Owner::name).toList();
+    }
+
+    /**
+     * Returns whether this response is complete by itself: it is not the first option, which
+     * supplies the requested information, and no mandatory question applies to it.
+     */
+    public boolean needsNoDetails(String answer) {
+      return !answers.get(0).id().equals(answer)
+          && asks.stream()
+              .filter(ask -> ask.rule().isPresent())
+              .allMatch(ask -> !ask.onlyFor().isEmpty() && !ask.onlyFor().contains(answer));
+    }
+
+    /** Creates a duty that needs no approval. */
+    public Obligation(
+        String id,
+        String name,
+        Rule rule,
+        StepGuard guard,
+        List<TimeLimit> limits,
+        Owner owner,
+        List<PathwayQuestion> asks,
+        List<Option> answers,
+        List<Owner> tells,
+        boolean byReferral,
+        Set<String> involving) {
+      this(
+          id, name, rule, guard, limits, owner, asks, answers, tells, byReferral, involving, false);
+    }
+
+    /** Creates a duty that the referral does not complete and that involves no further agencies. */
+    public Obligation(
+        String id,
+        String name,
+        Rule rule,
+        StepGuard guard,
+        List<TimeLimit> limits,
+        Owner owner,
+        List<PathwayQuestion> asks,
+        List<Option> answers,
+        List<Owner> tells) {
+      this(id, name, rule, guard, limits, owner, asks, answers, tells, false, Set.of());
+    }
+  }
+
+  /**
+   * A decision by a body or post holder.
+   *
+   * @param ladder the escalation path for disagreements; empty if not set
+   * @param recommends whether it is only a recommendation to the next decision maker
+   * @param business its kind of business for the deciding body; empty for general business
+   * @param businessWhen the cases in which it is of that kind; empty means all
+   */
+  record Decision(
+      String id,
+      String name,
+      Rule rule,
+      StepGuard guard,
+      List<TimeLimit> limits,
+      Owner owner,
+      List<PathwayQuestion> asks,
+      List<DecisionOption> options,
+      Optional<String> ladder,
+      boolean recommends,
+      Optional<String> business,
+      Optional<Criterion> businessWhen)
+      implements Step {
+    public Decision {
+      limits = List.copyOf(limits);
+      asks = List.copyOf(asks);
+      options = List.copyOf(options);
+    }
+
+    /** Creates a decision on general business. */
+    public Decision(
+        String id,
+        String name,
+        Rule rule,
+        StepGuard guard,
+        List<TimeLimit> limits,
+        Owner owner,
+        List<PathwayQuestion> asks,
+        List<DecisionOption> options,
+        Optional<String> ladder,
+        boolean recommends) {
+      this(
+          id,
+          name,
+          rule,
+          guard,
+          limits,
+          owner,
+          asks,
+          options,
+          ladder,
+          recommends,
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    /**
+     * Returns the kind of business for these facts. While the condition is unknown, the special
+     * kind applies.
+     */
+    public Optional<String> businessIn(Facts facts) {
+      return business.filter(
+          kind -> businessWhen.map(c -> c.evaluate(facts).answer() != Answer.NO).orElse(true));
+    }
+
+    /** Explains why the kind of business cannot be determined yet; empty if it can. */
+    public Optional<String> whyBusinessUnknown(Facts facts) {
+      return businessWhen
+          .filter(c -> !c.readsErased(facts))
+          .map(c -> c.evaluate(facts))
+          .filter(found -> found.answer() == Answer.NOT_KNOWN)
+          .map(Finding::why);
+    }
+
+    public Optional<DecisionOption> option(String option) {
+      return options.stream().filter(o -> o.id().equals(option)).findFirst();
+    }
+  }
+
+  /**
+   * A response to a decision by a second person or body that does not own it.
+   *
+   * @param of the decision it responds to
+   * @param silence what happens if there is no response by the deadline
+   * @param returns how many times it may return the decision; empty if unlimited
+   */
+  record Endorsement(
+      String id,
+      String name,
+      Rule rule,
+      StepGuard guard,
+      List<TimeLimit> limits,
+      Owner owner,
+      List<PathwayQuestion> asks,
+      String of,
+      List<EndorsementOutcome> outcomes,
+      NoResponseRule silence,
+      Optional<Integer> returns)
+      implements Step {
+    public Endorsement {
+      limits = List.copyOf(limits);
+      asks = List.copyOf(asks);
+      outcomes = List.copyOf(outcomes);
+    }
+
+    /** Creates an endorsement that may return the decision any number of times. */
+    public Endorsement(
+        String id,
+        String name,
+        Rule rule,
+        StepGuard guard,
+        List<TimeLimit> limits,
+        Owner owner,
+        List<PathwayQuestion> asks,
+        String of,
+        List<EndorsementOutcome> outcomes,
+        NoResponseRule silence) {
+      this(id, name, rule, guard, limits, owner, asks, of, outcomes, silence, Optional.empty());
+    }
+
+    /** Returns the outcome implied by no response, or empty if the review waits. */
+    public Optional<EndorsementOutcome> silent() {
+      return silence == NoResponseRule.AGREES
+          ? first(EndorsementOutcome.Effect.PASSES)
+          : silence == NoResponseRule.REFUSES
+              ? first(EndorsementOutcome.Effect.RETURNS)
+              : Optional.empty();
+    }
+
+    private Optional<EndorsementOutcome> first(EndorsementOutcome.Effect effect) {
+      return outcomes.stream().filter(o -> o.effect() == effect).findFirst();
+    }
+
+    /** Returns whether this many returns reach the limit. */
+    public boolean returnLimitReached(int times) {
+      return returns.map(most -> times >= most).orElse(false);
+    }
+
+    /** Returns the outcomes as options for a body to choose between at a meeting. */
+    public List<DecisionOption> options() {
+      return outcomes.stream()
+          .map(
+              o ->
+                  new DecisionOption(
+                      o.id(), o.label(), Optional.empty(), Optional.empty(), Set.of()))
+          .toList();
+    }
+
+    public Optional<EndorsementOutcome> outcome(String outcome) {
+      return outcomes.stream().filter(o -> o.id().equals(outcome)).findFirst();
+    }
+  }
+}

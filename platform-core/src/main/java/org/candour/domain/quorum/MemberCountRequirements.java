@@ -1,0 +1,42 @@
+package org.candour.domain.quorum;
+
+import java.util.List;
+
+/** Builds quorum requirements for a number of members. */
+final class MemberCountRequirements {
+  private MemberCountRequirements() {}
+
+  /**
+   * Builds the requirement for this many members.
+   *
+   * @param qualifier the qualifier following "members", such as "from the police"; empty for any
+   */
+  static QuorumRequirement need(int needed, List<CountedPerson> here, String qualifier) {
+    int count = here.size();
+    String label = members(needed) + qualifier;
+    String says =
+        count < needed
+            ? count
+                + " of the "
+                + members(needed)
+                + " needed"
+                + qualifier
+                + (count == 1 ? " is here." : " are here.")
+            : members(count)
+                + qualifier
+                + (count == 1 ? " is here; " : " are here; ")
+                + needed
+                + " needed.";
+    List<String> names = Headcount.names(here.stream());
+    return new QuorumRequirement(
+        label, needed, count, names, says, more(needed - count) + qualifier, false);
+  }
+
+  static String members(int count) {
+    return count + (count == 1 ? " member" : " members");
+  }
+
+  private static String more(int count) {
+    return count + (count == 1 ? " more member" : " more members");
+  }
+}

@@ -1,0 +1,80 @@
+package org.candour.domain.quorum;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.domain.rule.Sentence;
+
+/**
+ * Whether a meeting is quorate, with a plain explanation.
+ *
+ * @param needs the requirements, met or not; if no quorum is set, those of the recommendation
+ * @param notCounted the attendees who do not count
+ */
+public record QuorumVerdict(
+    State state, String says, List<QuorumRequirement> needs, List<UncountedAttendee> notCounted) {
+  static final String NOT_SET = "Quorum is not set by this framework.";
+
+  public QuorumVerdict {
+    needs = List.copyOf(needs);
+    notCounted = List.copyOf(notCounted);
+  }
+
+  public enum State {
+    QUORATE,
+    NOT_QUORATE,
+    /** The framework sets no quorum, so nothing is refused for lack of one. */
+    NOT_SET
+  }
+
+  /** Returns whether the quorum allows business to proceed. */
+  public boolean allows() {
+    return state != State.NOT_QUORATE;
+  }
+
+  /**
+   * Returns the verdict when no seat holder is present, in which case nothing can be decided
+   * whatever the quorum.
+   */
+  public QuorumVerdict withNoMembersPresent() {
+    return allows()
+        ? new QuorumVerdict(
+            State.NOT_QUORATE,
+            "Nobody with a seat is recorded as being there. " + says,
+            state == State.NOT_SET ? List.of() : needs, // a recommendation is not a requirement
+            notCounted)
+        : this;
+  }
+
+  static QuorumVerdict of(List<QuorumRequirement> needs, List<UncountedAttendee> notCounted) {
+    if (needs.isEmpty()) {
+      return new QuorumVerdict(State.NOT_SET, NOT_SET, needs, notCounted);
+    }
+    boolean met = needs.stream().allMatch(QuorumRequirement::met);
+    return new QuorumVerdict(
+        met ? State.QUORATE : State.NOT_QUORATE, explain(met, needs), needs, notCounted);
+  }
+
+  private static String explain(boolean met, List<QuorumRequirement> needs) {
+    List<String> says = new ArrayList<>();
+    says.add((met ? "Quorate" : "Not quorate") + headline(needs) + ".");
+    needs.stream()
+        .filter(n -> met ? !n.representative() : !n.met())
+        .map(QuorumRequirement::says)
+        .forEach(says::add);
+    if (!met) {
+      List<String> missing =
+          needs.stream().filter(n -> !n.met()).map(QuorumRequirement::toMend).toList();
+      says.add("To become quorate you need " + Sentence.and(missing) + ".");
+    }
+    return String.join(" ", says);
+  }
+
+  private static String headline(List<QuorumRequirement> needs) {
+    long asked = needs.stream().filter(QuorumRequirement::representative).count();
+    long here = needs.stream().filter(n -> n.representative() && n.met()).count();
+    String noun = asked == 1 ? " representative " : " representatives ";
+    return asked == 0
+        ? ""
+        : ": " + here + " of " + asked + " required" + noun + (here == 1 ? "is here" : "are here");
+  }
+}

@@ -1,0 +1,35 @@
+package org.candour.domain.quorum;
+
+import java.util.Optional;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.MeetingMode;
+
+/**
+ * Whether remote attendees count towards a quorum.
+ *
+ * <p>They count for groups that meet online and when the quorum does not say ({@link #NOT_SAID}).
+ * They do not count for a body that must vote in the room unless its framework says so; if its
+ * source document is silent, that interpretation is marked for the partnership to confirm.
+ */
+public enum RemoteAttendanceRule {
+  COUNTS("Whoever takes part online counts."),
+  NOT_SAID(""),
+  DOES_NOT_COUNT("Whoever takes part online does not count.");
+
+  private final String words;
+
+  RemoteAttendanceRule(String words) {
+    this.words = words;
+  }
+
+  /** Returns the rule as a sentence, or an empty string if it is not stated. */
+  public String words() {
+    return words;
+  }
+
+  Optional<String> refusal(Attendee attendee) {
+    return this == DOES_NOT_COUNT && attendee.mode() == MeetingMode.REMOTE
+        ? Optional.of("takes part remotely, which does not count towards this quorum")
+        : Optional.empty();
+  }
+}

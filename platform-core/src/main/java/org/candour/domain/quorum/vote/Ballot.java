@@ -1,0 +1,8 @@
+package org.candour.domain.quorum.vote;
+
+/** A voter's choice. */
+public enum Ballot {
+  AYE,
+  NO,
+  ABSTAIN
+}

@@ -1,0 +1,21 @@
+package org.candour.domain.quorum.vote;
+
+import java.util.Map;
+
+/**
+ * A rule for how a body decides an item. Each seat has one vote, a person in two seats votes once,
+ * and dissent is recorded by name.
+ */
+public sealed interface Voting
+    permits Majority, CastingVote, Hurdles, AllAye, Unanimity, VotingNotSet {
+  /** Evaluates the poll. Invalid votes are left out of the count and refused with a reason. */
+  VoteVerdict evaluate(Poll poll);
+
+  /** Describes the rule. */
+  String words();
+
+  /** Returns the vote weights by seat, if any. The default weight is 1. */
+  default Map<String, Integer> weights() {
+    return Map.of();
+  }
+}

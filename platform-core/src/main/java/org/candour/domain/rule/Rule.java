@@ -1,0 +1,29 @@
+package org.candour.domain.rule;
+
+import java.util.Optional;
+
+/**
+ * A partnership's rule: its id, plain-language text, enforcement level and citation.
+ *
+ * @param assumed the interpretation used where the source is unclear, for the partnership to
+ *     confirm
+ * @param setAside who may override it with a reason; if empty, any acting user may
+ */
+public record Rule(
+    RuleId id,
+    String says,
+    Enforcement level,
+    Citation cites,
+    Optional<String> assumed,
+    Optional<OverrideAuthority> setAside) {
+
+  /** Creates a rule with no restriction on who may override it. */
+  public Rule(RuleId id, String says, Enforcement level, Citation cites, Optional<String> assumed) {
+    this(id, says, level, cites, assumed, Optional.empty());
+  }
+
+  /** Returns a copy with another enforcement level. */
+  public Rule at(Enforcement other) {
+    return new Rule(id, says, other, cites, assumed, setAside);
+  }
+}

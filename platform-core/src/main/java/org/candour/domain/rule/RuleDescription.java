@@ -1,0 +1,37 @@
+package org.candour.domain.rule;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A description of a rule for readers of the policy, with optional nested items.
+ *
+ * @param says a sentence, a sub-condition, or the lead-in to the nested list
+ */
+public record RuleDescription(String says, List<RuleDescription> parts) {
+  public RuleDescription {
+    parts = List.copyOf(parts);
+  }
+
+  /** Creates a description with no nested items. */
+  public static RuleDescription of(String says) {
+    return new RuleDescription(says, List.of());
+  }
+
+  /** Prefixes a lead-in, as in "It is met when all of these are so:". */
+  public RuleDescription after(String beginning) {
+    return parts.isEmpty()
+        ? of(beginning + " this is so: " + says)
+        : new RuleDescription(beginning + " " + says.replaceFirst(":$", " are so:"), parts);
+  }
+
+  /** Flattens the description to one line, with nested items in parentheses. */
+  public String line() {
+    return parts.isEmpty()
+        ? says
+        : says.replaceFirst(":$", "")
+            + parts.stream()
+                .map(RuleDescription::line)
+                .collect(Collectors.joining("; ", " (", ")"));
+  }
+}

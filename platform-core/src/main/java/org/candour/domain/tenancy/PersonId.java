@@ -1,0 +1,30 @@
+package org.candour.domain.tenancy;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A person's id, as known to the sign-in. It identifies them but implies no permissions. */
+public record PersonId(String value) {
+  /** The maximum length of an id, in characters. */
+  public static final int LONGEST = 80;
+
+  public PersonId {
+    if (!isValid(value)) {
+      throw new IllegalArgumentException("a person id has 1 to 80 characters");
+    }
+  }
+
+  /** Parses an id, or returns empty if it is invalid. */
+  public static Optional<PersonId> of(@Nullable String value) {
+    return Optional.ofNullable(value).filter(PersonId::isValid).map(PersonId::new);
+  }
+
+  private static boolean isValid(String value) {
+    return !value.isBlank() && value.length() <= LONGEST;
+  }
+
+  @Override
+  public String toString() {
+    return value;
+  }
+}

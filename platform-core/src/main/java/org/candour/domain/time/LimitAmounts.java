@@ -1,0 +1,27 @@
+package org.candour.domain.time;
+
+import java.util.Locale;
+
+/** Validates and formats the number in a time limit. */
+final class LimitAmounts {
+  /** The smallest number with a thousands separator. Smaller ones skip the slow formatter. */
+  private static final int GROUPED = 1_000;
+
+  private LimitAmounts() {}
+
+  static void check(int count, int least) {
+    if (count < least || count > Limit.MOST) {
+      throw new IllegalArgumentException(
+          "A limit must be between " + least + " and " + Limit.MOST + ", not " + count);
+    }
+  }
+
+  static String format(int count, String unit) {
+    String number = count < GROUPED ? Integer.toString(count) : grouped(count);
+    return number + " " + unit + (count == 1 ? "" : "s");
+  }
+
+  private static String grouped(int count) {
+    return String.format(Locale.UK, "%,d", count);
+  }
+}

@@ -1,0 +1,54 @@
+package org.candour.engine.actions;
+
+import java.util.Set;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.AgencyStandIns;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Determines who has access to an action without access to its case: the named assignee and the
+ * holders of the policy's contact post at its agency. If that post is vacant, everyone with a role
+ * at the agency has access.
+ */
+public record ActionOwners(Authority authority, Set<PersonId> excluded) {
+
+  /** Creates the owners for a case, as of the authority's instant. */
+  public static ActionOwners of(CaseFile caseFile, Authority authority) {
+    return new ActionOwners(authority, AccessRecord.of(caseFile.journal()).excluded().keySet());
+  }
+
+  /** Returns whether the person has access to the action. */
+  public boolean includes(PersonId person, ActionStatus action) {
+    return !excluded.contains(person)
+        && (isDefaultOwner(person, action.agency())
+            || (authority.represents(person, action.agency())
+                && action.person().filter(person::equals).isPresent()));
+  }
+
+  /**
+   * Returns whether the action is assigned to this person. If it has a named assignee, it is theirs
+   * alone.
+   *
+   * @param hasCaseAccess whether the person has access to the case
+   */
+  public boolean isAssignedTo(PersonId person, ActionStatus action, boolean hasCaseAccess) {
+    return !excluded.contains(person)
+        && authority.represents(person, action.agency())
+        && action
+            .person()
+            .map(person::equals)
+            .orElseGet(() -> hasCaseAccess || isDefaultOwner(person, action.agency()));
+  }
+
+  /** Returns whether the person is responsible for an agency's actions without being named. */
+  public boolean isDefaultOwner(PersonId person, String agency) {
+    if (!authority.represents(person, agency)) {
+      return false;
+    }
+    Set<PersonId> contacts = new AgencyStandIns(authority).contacts(agency);
+    return contacts.isEmpty() || contacts.contains(person);
+  }
+}

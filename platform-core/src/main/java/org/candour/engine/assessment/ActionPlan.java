@@ -1,0 +1,124 @@
+package org.candour.engine.assessment;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.ActionAgreed;
+import org.candour.domain.journal.JournalEvent.ActionAnswered;
+import org.candour.domain.journal.JournalEvent.ActionChanged;
+import org.candour.domain.journal.JournalEvent.ActionReported;
+import org.candour.domain.journal.JournalEvent.Recommended;
+import org.candour.engine.assessment.ActionStatus.State;
+import org.candour.engine.assessment.ActionStatus.Update;
+import org.candour.engine.validation.KnownEntry;
+
+/** The recommendations of a case's reviews, and the current status of every agreed action. */
+public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus> actions) {
+  private static final ActionPlan NONE = new ActionPlan(List.of(), List.of());
+
+  public ActionPlan {
+    recommendations = List.copyOf(recommendations);
+    actions = List.copyOf(actions);
+  }
+
+  /**
+   * A recommendation.
+   *
+   * @param place the sequence number of the entry that made it
+   */
+  public record Recommendation(
+      String recommendation, long place, String review, Optional<String> step, Value text) {}
+
+  /** Returns the empty plan. */
+  public static ActionPlan none() {
+    return NONE;
+  }
+
+  /** Builds the plan from a case's entries, which must be in order. */
+  public static ActionPlan of(List<KnownEntry> journal) {
+    Map<String, Recommendation> recommendations = new LinkedHashMap<>();
+    Map<String, ActionStatus> actions = new LinkedHashMap<>();
+    for (KnownEntry known : journal) {
+      JournalEvent event = known.what();
+      if (!(event instanceof ActionEvent || event instanceof Recommended) || !known.isActive()) {
+        continue;
+      }
+      if (event instanceof Recommended recommended) {
+        recommendations.put(
+            recommended.recommendation(),
+            new Recommendation(
+                recommended.recommendation(),
+                known.place(),
+                recommended.review(),
+                recommended.step(),
+                recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown())));
+      } else if (event instanceof ActionAgreed actionAgreed) {
+        actions.put(
+            actionAgreed.action(), ActionStatus.of(known.place(), known.happened(), actionAgreed));
+      } else {
+        actions.computeIfPresent(
+            ((ActionEvent) event).action(), (id, before) -> after(before, known, event));
+      }
+    }
+    // Actions survive the withdrawal of their recommendation.
+    actions.replaceAll((id, action) -> action.unlinkedUnlessIn(recommendations.keySet()));
+    return recommendations.isEmpty() && actions.isEmpty()
+        ? NONE
+        : new ActionPlan(List.copyOf(recommendations.values()), List.copyOf(actions.values()));
+  }
+
+  private static ActionStatus after(ActionStatus before, KnownEntry known, JournalEvent event) {
+    if (event instanceof ActionChanged actionChanged) {
+      return before.changed(actionChanged);
+    }
+    return before.withUpdate(
+        new Update(
+            known.place(),
+            known.happened(),
+            known.entry().stamp().by().person(),
+            event instanceof ActionReported actionReported
+                ? ActionStatus.state(actionReported.progress())
+                : answered(before.state(), (ActionAnswered) event),
+            Optional.ofNullable(event.answers().get(ActionReported.TEXT))));
+  }
+
+  private static State answered(State before, ActionAnswered actionAnswered) {
+    if (!actionAnswered.accepted()) {
+      return State.UNDER_WAY;
+    }
+    return before == State.CANNOT ? State.GIVEN_UP : State.ACCEPTED;
+  }
+
+  public Optional<ActionStatus> action(String id) {
+    return actions.stream().filter(action -> action.action().equals(id)).findFirst();
+  }
+
+  /** Finds an action only if it came from this review, which is how its attachments are stored. */
+  public Optional<ActionStatus> action(String id, String review) {
+    return action(id).filter(action -> action.review().equals(review));
+  }
+
+  public Optional<Recommendation> recommendation(String id) {
+    return recommendations.stream()
+        .filter(recommendation -> recommendation.recommendation().equals(id))
+        .findFirst();
+  }
+
+  /**
+   * Returns the actions that respond to a recommendation or, if it is empty, those that respond to
+   * none.
+   */
+  public List<ActionStatus> actionsFor(Optional<String> recommendation) {
+    return actions.stream()
+        .filter(action -> action.recommendation().equals(recommendation))
+        .toList();
+  }
+
+  public boolean isEmpty() {
+    return recommendations.isEmpty() && actions.isEmpty();
+  }
+}

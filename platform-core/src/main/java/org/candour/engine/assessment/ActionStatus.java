@@ -1,0 +1,174 @@
+package org.candour.engine.assessment;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent.ActionAgreed;
+import org.candour.domain.journal.JournalEvent.ActionChanged;
+import org.candour.domain.journal.JournalEvent.ActionReported;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+
+/**
+ * The current status of an action.
+ *
+ * @param place the sequence number of the entry that agreed it
+ * @param what the description of the action
+ * @param agreed when it was agreed
+ * @param said the progress reports and responses since then, in order
+ */
+public record ActionStatus(
+    String action,
+    long place,
+    String review,
+    Optional<String> step,
+    Optional<String> recommendation,
+    String agency,
+    Optional<PersonId> person,
+    LocalDate by,
+    Value what,
+    EventTime agreed,
+    State state,
+    List<Update> said) {
+  public ActionStatus {
+    said = List.copyOf(said);
+  }
+
+  /** The progress of an action. */
+  public enum State {
+    /** No progress has been reported yet. */
+    AGREED("Not started"),
+    UNDER_WAY("Under way"),
+    /** Awaiting review by the business unit. */
+    DONE("Reported as done"),
+    CANNOT("Reported as not possible"),
+    ACCEPTED("Done"),
+    GIVEN_UP("Closed without being done");
+
+    private final String words;
+
+    State(String words) {
+      this.words = words;
+    }
+
+    /** Returns the display label. */
+    public String words() {
+      return words;
+    }
+
+    /** Returns whether the owner still has work to do. */
+    public boolean isOpen() {
+      return this == AGREED || this == UNDER_WAY;
+    }
+
+    /** Returns whether the business unit has to review the report. */
+    public boolean waits() {
+      return this == DONE || this == CANNOT;
+    }
+  }
+
+  /**
+   * A progress report, or a response to one.
+   *
+   * @param came the resulting state of the action
+   */
+  public record Update(long place, EventTime when, PersonId by, State came, Optional<Value> text) {}
+
+  static ActionStatus of(long place, EventTime agreed, ActionAgreed actionAgreed) {
+    return new ActionStatus(
+        actionAgreed.action(),
+        place,
+        actionAgreed.review(),
+        actionAgreed.step(),
+        actionAgreed.recommendation(),
+        actionAgreed.agency(),
+        actionAgreed.person(),
+        actionAgreed.by(),
+        actionAgreed.answers().getOrDefault(ActionAgreed.TEXT, new Value.NotKnown()),
+        agreed,
+        State.AGREED,
+        List.of());
+  }
+
+  /** Returns a copy that is unlinked from its recommendation unless that is one of these. */
+  ActionStatus unlinkedUnlessIn(Set<String> recommendationIds) {
+    return recommendation.filter(id -> !recommendationIds.contains(id)).isEmpty()
+        ? this
+        : new ActionStatus(
+            action,
+            place,
+            review,
+            step,
+            Optional.empty(),
+            agency,
+            person,
+            by,
+            what,
+            agreed,
+            state,
+            said);
+  }
+
+  ActionStatus changed(ActionChanged actionChanged) {
+    return new ActionStatus(
+        action,
+        place,
+        review,
+        step,
+        recommendation,
+        actionChanged.agency(),
+        actionChanged.person(),
+        actionChanged.by(),
+        what,
+        agreed,
+        state,
+        said);
+  }
+
+  ActionStatus withUpdate(Update update) {
+    List<Update> more = new java.util.ArrayList<>(said);
+    more.add(update);
+    return new ActionStatus(
+        action,
+        place,
+        review,
+        step,
+        recommendation,
+        agency,
+        person,
+        by,
+        what,
+        agreed,
+        update.came(),
+        more);
+  }
+
+  /** Returns whether the action is still open after its due date. */
+  public boolean isOverdue(LocalDate today) {
+    return state.isOpen() && today.isAfter(by);
+  }
+
+  /** Returns the final report, unless the action has since been reopened. */
+  public Optional<Update> outcome() {
+    return state.isOpen()
+        ? Optional.empty()
+        : said.stream().filter(update -> update.came().waits()).reduce((first, second) -> second);
+  }
+
+  /** Returns the latest update that has text. */
+  public Optional<Update> progress() {
+    return said.stream()
+        .filter(update -> update.text().isPresent())
+        .reduce((first, second) -> second);
+  }
+
+  static State state(ActionReported.Progress progress) {
+    return switch (progress) {
+      case UNDER_WAY -> State.UNDER_WAY;
+      case DONE -> State.DONE;
+      case CANNOT -> State.CANNOT;
+    };
+  }
+}

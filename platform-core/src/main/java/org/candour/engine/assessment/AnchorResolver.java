@@ -1,0 +1,121 @@
+package org.candour.engine.assessment;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.DeadlineAnchor.FactDate;
+import org.candour.domain.pathway.DeadlineAnchor.FirstOf;
+import org.candour.domain.pathway.DeadlineAnchor.LastOf;
+import org.candour.domain.pathway.DeadlineAnchor.NextMeeting;
+import org.candour.domain.pathway.DeadlineAnchor.StepMet;
+import org.candour.domain.pathway.DeadlineAnchor.StepPlanned;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OnDate;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.assessment.TimeLimitCalculator.Anchored;
+
+/**
+ * Resolves the anchors of one review, the events that deadlines count from, to their actual or
+ * planned times.
+ */
+record AnchorResolver(
+    CaseJournalIndex record,
+    ReviewJournalIndex review,
+    WorkingCalendar calendar,
+    Function<String, StepStatus> steps)
+    implements Function<DeadlineAnchor, Optional<Anchored>> {
+  private static final Comparator<Anchored> SOONEST =
+      Comparator.comparing(anchored -> anchored.when().start());
+
+  @Override
+  public Optional<Anchored> apply(DeadlineAnchor anchor) {
+    if (anchor instanceof FactDate fact) {
+      return record
+          .facts()
+          .of(fact.fact())
+          .moment()
+          .map(when -> new Anchored(when, record.placeOf(fact.fact())));
+    }
+    if (anchor instanceof StepMet step) {
+      StepStatus standing = steps.apply(step.step());
+      return standing.since().map(when -> new Anchored(when, standing.place().orElse(0L)));
+    }
+    return anchor instanceof DeadlineAnchor.Referral
+        ? Optional.of(new Anchored(review.opening().happened(), review.opening().place()))
+        : planned(anchor);
+  }
+
+  /** Returns whether the anchor depends on a partial date. */
+  boolean hasPartialDate(DeadlineAnchor anchor) {
+    return anchor
+        .parts()
+        .anyMatch(
+            part ->
+                part instanceof FactDate fact
+                    && record.facts().of(fact.fact()) instanceof Value.Partly);
+  }
+
+  private Optional<Anchored> planned(DeadlineAnchor anchor) {
+    if (anchor instanceof StepPlanned step) {
+      return review.planned(step.step()).map(plan -> new Anchored(plan.on(), plan.place()));
+    }
+    return anchor instanceof NextMeeting next
+        ? apply(next.after()).flatMap(after -> meeting(next, after.when()))
+        : resolveCompound(anchor);
+  }
+
+  private Optional<Anchored> meeting(NextMeeting next, EventTime after) {
+    return next.anyOfIts()
+        ? calendar
+            .nextMeeting(next.body(), after.day())
+            .map(
+                day ->
+                    new Anchored(
+                        new OnDate(day), 0)) // comes from the calendar, not from a case entry
+        : meeting(next.body(), after);
+  }
+
+  private Optional<Anchored> meeting(String body, EventTime after) {
+    // A duty of the case itself waits for a meeting on any of the case's reviews.
+    List<ReviewJournalIndex> on = review.isOfCase() ? record.reviews() : List.of(review);
+    return on.stream()
+        .flatMap(reviewJournalIndex -> reviewJournalIndex.meetingsOf(body).stream())
+        .map(plan -> new Anchored(plan.on(), plan.place()))
+        .filter(meeting -> !meeting.when().last().isBefore(after.start()))
+        .min(SOONEST);
+  }
+
+  private Optional<Anchored> resolveCompound(DeadlineAnchor anchor) {
+    if (anchor instanceof FirstOf first) {
+      return happened(first.events().stream()).min(SOONEST);
+    }
+    List<DeadlineAnchor> coming =
+        ((LastOf) anchor).events().stream().filter(this::canOccur).toList();
+    return happened(coming.stream()).count() == coming.size()
+        ? happened(coming.stream()).max(SOONEST)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether the event can still occur. A step that is not required in this case is not
+   * waited for.
+   */
+  private boolean canOccur(DeadlineAnchor event) {
+    if (event instanceof LastOf several) {
+      return several.events().stream().anyMatch(this::canOccur);
+    }
+    if (event instanceof FirstOf several) {
+      return several.events().stream().anyMatch(this::canOccur);
+    }
+    return !(event instanceof StepMet step) || steps.apply(step.step()).state() != State.NOT_ASKED;
+  }
+
+  private Stream<Anchored> happened(Stream<DeadlineAnchor> events) {
+    return events.flatMap(event -> apply(event).stream());
+  }
+}

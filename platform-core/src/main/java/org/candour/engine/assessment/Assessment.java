@@ -1,0 +1,220 @@
+package org.candour.engine.assessment;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+
+/**
+ * The engine's result for one case: its status, deadlines and available actions, with reasons.
+ *
+ * @param knownAt the knowledge cut-off; entries recorded later are ignored
+ * @param about the instant at which lateness is evaluated
+ * @param itself the duties of the case itself, independent of any review; empty if the framework
+ *     has none
+ * @param findings the entries that need reconsidering after a correction or a breach
+ * @param mistake present if the case was opened by mistake, in which case nothing is owed
+ * @param toLookAt the findings on the business unit's work list
+ * @param plan the reviews' recommendations and the resulting actions
+ */
+public record Assessment(
+    Instant knownAt,
+    Instant about,
+    Optional<String> reference,
+    Facts facts,
+    List<ReviewStatus> reviews,
+    Optional<ReviewStatus> itself,
+    List<Attention> findings,
+    Optional<OpenedByMistake> mistake,
+    List<WorkListItem> toLookAt,
+    ActionPlan plan) {
+  public Assessment {
+    reviews = List.copyOf(reviews);
+    findings = List.copyOf(findings);
+    toLookAt = List.copyOf(toLookAt);
+  }
+
+  /** Creates an assessment with no mistake, work list items or action plan. */
+  public Assessment(
+      Instant knownAt,
+      Instant about,
+      Optional<String> reference,
+      Facts facts,
+      List<ReviewStatus> reviews,
+      Optional<ReviewStatus> itself,
+      List<Attention> findings) {
+    this(
+        knownAt,
+        about,
+        reference,
+        facts,
+        reviews,
+        itself,
+        findings,
+        Optional.empty(),
+        List.of(),
+        ActionPlan.none());
+  }
+
+  /** Returns a copy for a case opened by mistake: nothing is required, due or flagged. */
+  public Assessment asOpenedByMistake(OpenedByMistake openedByMistake) {
+    return new Assessment(
+        knownAt,
+        about,
+        reference,
+        facts,
+        reviews.stream().map(r -> r.withNothingOwed(openedByMistake.reason())).toList(),
+        itself.map(r -> r.withNothingOwed(openedByMistake.reason())),
+        List.of(),
+        Optional.of(openedByMistake),
+        List.of(),
+        ActionPlan.none());
+  }
+
+  /** Returns a copy for an erased case, so that the missing data creates no new obligations. */
+  public Assessment erased(Reason why) {
+    return new Assessment(
+        knownAt,
+        about,
+        reference,
+        facts,
+        reviews.stream().map(r -> r.withNothingOwed(why)).toList(),
+        itself.map(r -> r.withNothingOwed(why)),
+        List.of(),
+        mistake,
+        List.of(),
+        plan);
+  }
+
+  /**
+   * Returns whether no step is outstanding. A duty of the case itself keeps the case open once it
+   * is required, but not while that is unknown. A referral that started no review keeps it open
+   * until it has been dealt with.
+   */
+  public boolean concluded() {
+    return itself.stream()
+            .flatMap(review -> review.steps().stream())
+            .noneMatch(s -> s.state() == StepStatus.State.OPEN)
+        && reviews.stream().flatMap(r -> r.steps().stream()).allMatch(StepStatus::isDone)
+        && toLookAt.stream().noneMatch(WorkListItem::referral);
+  }
+
+  /**
+   * Returns a copy that includes the facts answered by an act, so that the act's own guards use
+   * them.
+   */
+  public Assessment withFacts(Map<String, Value> more) {
+    if (more.isEmpty()) {
+      return this;
+    }
+    Map<String, Value> all = new HashMap<>(facts.values());
+    all.putAll(more);
+    Facts known = new Facts(all);
+    return new Assessment(
+        knownAt,
+        about,
+        reference,
+        known,
+        reviews.stream().map(r -> r.testedOn(known)).toList(),
+        itself,
+        findings,
+        mistake,
+        toLookAt,
+        plan);
+  }
+
+  /** Returns a copy with the case's final reference. */
+  public Assessment called(String given) {
+    return new Assessment(
+        knownAt,
+        about,
+        Optional.of(given),
+        facts,
+        reviews,
+        itself,
+        findings,
+        mistake,
+        toLookAt,
+        plan);
+  }
+
+  /** Returns a copy without these steps and their available actions. */
+  public Assessment without(List<HiddenStep> unseen) {
+    return new Assessment(
+        knownAt,
+        about,
+        reference,
+        facts,
+        reviews.stream().map(r -> r.without(unseen)).toList(),
+        itself,
+        findings,
+        mistake,
+        toLookAt,
+        plan);
+  }
+
+  /** The same with each review as it is shown to one reader. */
+  public Assessment redacted(UnaryOperator<ReviewStatus> redaction) {
+    return new Assessment(
+        knownAt,
+        about,
+        reference,
+        facts,
+        reviews.stream().map(redaction).toList(),
+        itself,
+        findings,
+        mistake,
+        toLookAt,
+        plan);
+  }
+
+  /** Returns every review, followed by the case itself if it has duties of its own. */
+  public List<ReviewStatus> all() {
+    return Stream.concat(reviews.stream(), itself.stream()).toList();
+  }
+
+  /** Returns a copy that shows only which reviews exist. */
+  public Assessment withheld() {
+    return new Assessment(
+        knownAt,
+        about,
+        reference,
+        Facts.none(),
+        reviews.stream().map(ReviewStatus::withheld).toList(),
+        Optional.empty(),
+        List.of());
+  }
+
+  /** Returns the status of one review, or of the case itself if the id is empty. */
+  public Optional<ReviewStatus> review(String id) {
+    return all().stream().filter(r -> r.review().equals(id)).findFirst();
+  }
+
+  /** Returns all open deadlines of the case and its reviews, soonest first. */
+  public List<StepDeadline> open() {
+    return all().stream()
+        .flatMap(r -> r.due().stream())
+        .filter(StepDeadline::isOpen)
+        .sorted(StepDeadline.SOONEST)
+        .toList();
+  }
+
+  /**
+   * An entry on the business unit's work list until it has been dealt with.
+   *
+   * @param since when the entry was recorded
+   * @param referral whether it is a referral that started no review, which keeps the case open
+   * @param rule the rule that was breached
+   */
+  public record WorkListItem(long place, Instant since, boolean referral, Optional<Rule> rule) {}
+
+  /** A finding that needs reconsidering, with the sequence number of its entry. */
+  public record Attention(long place, Reason reason) {}
+}

@@ -1,0 +1,53 @@
+package org.candour.engine.assessment;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.time.WorkingCalendar;
+
+/**
+ * The engine's input for one case, as immutable values.
+ *
+ * @param journal its entries, in order
+ * @param calendar the current calendar
+ * @param appointments the appointments for all dates
+ */
+public record CaseFile(
+    JournalSubject subject,
+    List<JournalEntry> journal,
+    FrameworkHistory frameworks,
+    WorkingCalendar calendar,
+    Appointments appointments) {
+  public CaseFile {
+    journal = List.copyOf(journal);
+  }
+
+  /**
+   * Returns the appointments at an instant, without those already given up. They determine what a
+   * user may do or see.
+   */
+  public Appointments appointmentsAt(Instant moment) {
+    return appointments.at(moment);
+  }
+
+  /** Returns a copy with only these entries. */
+  public CaseFile withJournal(List<JournalEntry> entries) {
+    return new CaseFile(subject, entries, frameworks, calendar, appointments);
+  }
+
+  /** Returns a copy with a different calendar. */
+  public CaseFile withCalendar(WorkingCalendar other) {
+    return new CaseFile(subject, journal, frameworks, other, appointments);
+  }
+
+  /** Returns a copy with an entry appended. */
+  public CaseFile plus(JournalEntry entry) {
+    List<JournalEntry> longer = new ArrayList<>(journal);
+    longer.add(entry);
+    return new CaseFile(subject, longer, frameworks, calendar, appointments);
+  }
+}

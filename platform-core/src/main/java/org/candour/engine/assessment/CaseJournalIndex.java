@@ -1,0 +1,111 @@
+package org.candour.engine.assessment;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.CaseOpened;
+import org.candour.domain.journal.JournalEvent.FactsRecorded;
+import org.candour.domain.journal.JournalEvent.GoesByVersion;
+import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.validation.FactsAnswered;
+import org.candour.engine.validation.KnownEntry;
+
+/** A case's journal indexed in one pass: its current facts and the entries of each review. */
+public final class CaseJournalIndex {
+  private final List<KnownEntry> all;
+  private final Map<String, Value> facts = new HashMap<>();
+  private final Facts asFacts;
+  private final Map<String, Long> factPlaces = new HashMap<>();
+  private final Map<String, ReviewJournalIndex> reviews = new LinkedHashMap<>();
+  private Optional<String> reference = Optional.empty();
+  private Optional<ReviewJournalIndex> itself = Optional.empty();
+
+  public CaseJournalIndex(Instant knownAt, CaseFile caseFile) {
+    all = KnownEntry.upTo(knownAt, caseFile.journal());
+    all.stream().filter(KnownEntry::isActive).forEach(known -> read(known, caseFile.frameworks()));
+    asFacts = new Facts(facts);
+  }
+
+  private void read(KnownEntry known, FrameworkHistory frameworks) {
+    JournalEvent event = known.what();
+    frameworks
+        .version(known.entry().stamp().framework())
+        .ifPresent(f -> addFacts(FactsAnswered.in(event, f), known));
+    if (event instanceof CaseOpened opened) {
+      reference = Optional.of(opened.reference());
+      itself = Optional.of(ReviewJournalIndex.ofCase(known));
+    } else if (event instanceof FactsRecorded) {
+      addFacts(event.answers(), known);
+    } else if (event instanceof ReviewOpened opened) {
+      if (reviews.isEmpty()) {
+        itself = itself.map(reviewJournalIndex -> reviewJournalIndex.referred(known));
+      }
+      reviews.put(opened.review(), new ReviewJournalIndex(known, opened));
+    } else if (event instanceof GoesByVersion version) {
+      itself.ifPresent(reviewJournalIndex -> reviewJournalIndex.migrateTo(version.version()));
+      version
+          .reviews()
+          .forEach(
+              id ->
+                  review(id)
+                      .ifPresent(
+                          reviewJournalIndex -> reviewJournalIndex.migrateTo(version.version())));
+    } else {
+      ReviewJournalIndex.reviewOf(event)
+          .flatMap(this::review)
+          .ifPresent(
+              review -> {
+                review.add(known);
+                new SelfDeclaredInvolvement(frameworks)
+                    .agencyInvolvedBy(known, review)
+                    .ifPresent(review.involved()::add);
+              });
+    }
+  }
+
+  /** Records the facts answered by an entry, as interpreted by the version that validated it. */
+  private void addFacts(Map<String, Value> newFacts, KnownEntry known) {
+    facts.putAll(newFacts);
+    newFacts.keySet().forEach(fact -> factPlaces.put(fact, known.place()));
+  }
+
+  public Facts facts() {
+    return asFacts;
+  }
+
+  /** Returns the sequence number of the entry that last set this fact, or 0 if none did. */
+  long placeOf(String fact) {
+    return factPlaces.getOrDefault(fact, 0L);
+  }
+
+  public Optional<String> reference() {
+    return reference;
+  }
+
+  /** Finds a review, or the case itself. */
+  public Optional<ReviewJournalIndex> review(String id) {
+    return id.equals(ReviewType.OF_CASE) ? itself : Optional.ofNullable(reviews.get(id));
+  }
+
+  /** Returns the record of the case's own duties, or empty before the case is opened. */
+  public Optional<ReviewJournalIndex> itself() {
+    return itself;
+  }
+
+  public List<ReviewJournalIndex> reviews() {
+    return new ArrayList<>(reviews.values());
+  }
+
+  public List<KnownEntry> all() {
+    return all;
+  }
+}

@@ -1,0 +1,225 @@
+package org.candour.engine.assessment;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.journal.JournalEvent.DecisionMade;
+import org.candour.domain.journal.JournalEvent.DisagreementEscalated;
+import org.candour.domain.journal.JournalEvent.DisagreementRaised;
+import org.candour.domain.journal.JournalEvent.DisagreementSettled;
+import org.candour.domain.journal.JournalEvent.EndorsementGiven;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.KnownEntry;
+
+/** Derives the status of one review's decisions and their endorsements. */
+record DecisionStatusReader(
+    ReviewType type,
+    ReviewJournalIndex review,
+    Map<String, EscalationPath> ladders,
+    Map<String, DeemedAnswer> silent) {
+
+  /** Returns the status of a decision that has been taken or is in disagreement. */
+  Optional<StepStatus> recorded(Step.Decision step) {
+    Optional<KnownEntry> made = latestDecision(step.id());
+    Optional<KnownEntry> raised = review.last(step.id(), DisagreementRaised.class);
+    long place = made.map(KnownEntry::place).orElse(0L);
+    if (raised.isPresent() && raised.get().place() > place) {
+      return Optional.of(StepStatus.escalated(step, escalationPosition(step, raised.get())));
+    }
+    return made.map(known -> returnedOrMet(step, known));
+  }
+
+  /** Returns the disagreement's level: the first, or the one it was last escalated to. */
+  private Optional<EscalationPosition> escalationPosition(Step.Decision step, KnownEntry raised) {
+    return escalationPosition(step, raised, Long.MAX_VALUE);
+  }
+
+  private Optional<EscalationPosition> escalationPosition(
+      Step.Decision step, KnownEntry raised, long before) {
+    KnownEntry at =
+        review.of(step.id()).stream()
+            .filter(k -> k.what() instanceof DisagreementEscalated)
+            .filter(k -> k.place() > raised.place() && k.place() < before)
+            .reduce((a, b) -> b)
+            .orElse(raised);
+    int rung =
+        at.what() instanceof DisagreementEscalated disagreementEscalated
+            ? disagreementEscalated.rung()
+            : 1;
+    return step.ladder()
+        .map(ladders::get)
+        .map(ladder -> new EscalationPosition(ladder, rung, at.happened(), at.place()));
+  }
+
+  /** Returns the level that settled it, if the current decision is a settlement. */
+  private Optional<EscalationPosition> settledOn(Step.Decision step, KnownEntry made) {
+    return made.what() instanceof DisagreementSettled
+        ? review.of(step.id()).stream()
+            .filter(k -> k.what() instanceof DisagreementRaised && k.place() < made.place())
+            .reduce((a, b) -> b)
+            .flatMap(raised -> escalationPosition(step, raised, made.place()))
+        : Optional.empty();
+  }
+
+  private StepStatus returnedOrMet(Step.Decision step, KnownEntry made) {
+    String option =
+        made.what() instanceof DecisionMade decisionMade
+            ? decisionMade.option()
+            : ((DisagreementSettled) made.what()).option();
+    String label = step.option(option).map(DecisionOption::label).orElse(option);
+    StepStatus met =
+        StepStatus.met(step, made, option, label).withEscalation(settledOn(step, made));
+    List<StepStatus> answers =
+        type.steps().stream()
+            .filter(
+                s ->
+                    s instanceof Step.Endorsement endorsement && endorsement.of().equals(step.id()))
+            .flatMap(s -> answered((Step.Endorsement) s, made.place()).stream())
+            .toList();
+    return answers.stream().anyMatch(answer -> answer.state() == State.RETURNED)
+        ? met.withState(State.RETURNED)
+        : replaced(step, met, answers);
+  }
+
+  /** If endorsers substituted their own decision, the latest substitution applies. */
+  private static StepStatus replaced(Step.Decision step, StepStatus met, List<StepStatus> answers) {
+    return answers.stream()
+        .filter(answer -> substitutedOption(answer).isPresent())
+        .max(Comparator.comparing(answer -> answer.met().orElseThrow().start()))
+        .flatMap(
+            answer ->
+                substitutedOption(answer)
+                    .flatMap(step::option)
+                    .map(o -> met.replaced(o.id(), o.label(), answer.met().orElseThrow())))
+        .orElse(met);
+  }
+
+  private static Optional<String> substitutedOption(StepStatus answer) {
+    return answer
+        .outcome()
+        .flatMap(((Step.Endorsement) answer.step())::outcome)
+        .flatMap(EndorsementOutcome::instead);
+  }
+
+  private Optional<KnownEntry> answerAfter(Step.Endorsement endorsement, long decided) {
+    return review
+        .last(endorsement.id(), EndorsementGiven.class)
+        .filter(k -> k.place() > countsSince(endorsement, decided));
+  }
+
+  /**
+   * Returns the sequence number of the decision from which this endorsement counts. That is an
+   * earlier decision if other endorsers sent it back while leaving the remaining endorsements
+   * valid.
+   */
+  private long countsSince(Step.Endorsement endorsement, long decided) {
+    long since = decided;
+    for (KnownEntry earlier : decisions(endorsement.of())) {
+      if (earlier.place() < since && survivesSendBack(endorsement, earlier.place(), since)) {
+        since = earlier.place();
+      } else if (earlier.place() < since) {
+        break;
+      }
+    }
+    return since;
+  }
+
+  /**
+   * Returns whether a decision was sent back only by other endorsers, all of whom left the
+   * remaining endorsements valid.
+   */
+  private boolean survivesSendBack(Step.Endorsement endorsement, long from, long until) {
+    List<StepStatus> returns =
+        type.steps().stream()
+            .filter(
+                s ->
+                    s instanceof Step.Endorsement otherEndorsement
+                        && otherEndorsement.of().equals(endorsement.of()))
+            .flatMap(s -> returns((Step.Endorsement) s, from, until))
+            .toList();
+    return !returns.isEmpty()
+        && returns.stream()
+            .allMatch(
+                answer ->
+                    !answer.step().id().equals(endorsement.id())
+                        && answer
+                            .outcome()
+                            .flatMap(((Step.Endorsement) answer.step())::outcome)
+                            .filter(EndorsementOutcome::restStands)
+                            .isPresent());
+  }
+
+  private Stream<StepStatus> returns(Step.Endorsement step, long from, long until) {
+    return review.of(step.id()).stream()
+        .filter(k -> k.place() > from && k.place() < until)
+        .filter(k -> k.what() instanceof EndorsementGiven)
+        .filter(k -> sendsBack(step, Optional.of(given(k))))
+        .map(k -> StepStatus.met(step, k, given(k), label(step, given(k))));
+  }
+
+  /** Returns the status of an endorsement if the current decision has been answered. */
+  Optional<StepStatus> recorded(Step.Endorsement step) {
+    return latestDecision(step.of()).flatMap(decided -> answered(step, decided.place()));
+  }
+
+  /** Uses the explicit answer, or else the deemed answer. */
+  private Optional<StepStatus> answered(Step.Endorsement step, long decided) {
+    return answerAfter(step, decided)
+        .map(answer -> StepStatus.met(step, answer, given(answer), label(step, given(answer))))
+        .or(
+            () ->
+                Optional.ofNullable(silent.get(step.id()))
+                    .filter(deemedAnswer -> deemedAnswer.decided() == decided)
+                    .map(deemedAnswer -> silent(step, deemedAnswer)))
+        .map(met -> sendsBack(step, met.outcome()) ? met.withState(State.RETURNED) : met)
+        .map(met -> met.answering(sentBack(step)));
+  }
+
+  private StepStatus silent(Step.Endorsement step, DeemedAnswer deemedAnswer) {
+    return StepStatus.deemed(
+        step, deemedAnswer, label(step, deemedAnswer.outcome()), sentBack(step));
+  }
+
+  private static String given(KnownEntry answer) {
+    return ((EndorsementGiven) answer.what()).outcome();
+  }
+
+  private static String label(Step.Endorsement step, String outcome) {
+    return step.outcome(outcome).map(EndorsementOutcome::label).orElse(outcome);
+  }
+
+  private static boolean sendsBack(Step.Endorsement step, Optional<String> outcome) {
+    return outcome
+        .flatMap(step::outcome)
+        .map(o -> o.effect() == EndorsementOutcome.Effect.RETURNS)
+        .orElse(false);
+  }
+
+  /** Counts how many times an endorser sent the decision back. */
+  int sentBack(Step.Endorsement step) {
+    return (int)
+        review.of(step.id()).stream()
+            .filter(k -> k.what() instanceof EndorsementGiven)
+            .filter(k -> sendsBack(step, Optional.of(given(k))))
+            .count();
+  }
+
+  private Optional<KnownEntry> latestDecision(String step) {
+    return decisions(step).stream().findFirst();
+  }
+
+  /** Returns every decision on a step, latest first. */
+  private List<KnownEntry> decisions(String step) {
+    return review.of(step).stream()
+        .filter(k -> k.what() instanceof DecisionMade || k.what() instanceof DisagreementSettled)
+        .sorted(Comparator.comparing(KnownEntry::place).reversed())
+        .toList();
+  }
+}

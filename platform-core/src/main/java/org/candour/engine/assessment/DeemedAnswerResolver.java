@@ -1,0 +1,95 @@
+package org.candour.engine.assessment;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.StepStatus.State;
+
+/**
+ * Finds the endorsements that the framework deems answered because their time has passed. A deemed
+ * answer can open another step that is also unanswered, so the review is read repeatedly until no
+ * more are found.
+ */
+public record DeemedAnswerResolver(ReviewType type, Instant about) {
+
+  /** Reads the review with all deemed answers applied. */
+  public StepReader read(Function<Map<String, DeemedAnswer>, StepReader> reading) {
+    Map<String, DeemedAnswer> known = new HashMap<>();
+    StepReader steps = reading.apply(Map.copyOf(known));
+    for (int most = type.steps().size(); most > 0 && findMore(steps, known); most--) {
+      steps = reading.apply(Map.copyOf(known));
+    }
+    return steps;
+  }
+
+  private boolean findMore(StepReader steps, Map<String, DeemedAnswer> known) {
+    int before = known.size();
+    endorsements()
+        .filter(endorsement -> !known.containsKey(endorsement.id()))
+        .forEach(
+            endorsement ->
+                deemedAnswer(endorsement, steps)
+                    .ifPresent(found -> known.put(endorsement.id(), found)));
+    return known.size() > before;
+  }
+
+  private Stream<Step.Endorsement> endorsements() {
+    return type.steps().stream()
+        .filter(Step.Endorsement.class::isInstance)
+        .map(Step.Endorsement.class::cast)
+        .filter(endorsement -> endorsement.silent().isPresent());
+  }
+
+  /** A deadline that passed before there was a decision to answer has no effect. */
+  private Optional<DeemedAnswer> deemedAnswer(Step.Endorsement endorsement, StepReader steps) {
+    StepStatus standing = steps.of(endorsement.id());
+    EndorsementOutcome outcome = endorsement.silent().orElseThrow();
+    boolean goesBack = outcome.effect() == EndorsementOutcome.Effect.RETURNS;
+    if (standing.state() != State.OPEN
+        || (goesBack && endorsement.returnLimitReached(standing.answering().sentBack()))) {
+      return Optional.empty();
+    }
+    StepStatus decision = steps.of(endorsement.of());
+    Instant decided = decision.met().map(EventTime::start).orElse(Instant.MAX);
+    return steps.dueOf(standing).stream()
+        .filter(due -> !due.target() && due.dueBefore().isPresent())
+        .min(StepDeadline.SOONEST)
+        .filter(due -> due.dueBefore().orElseThrow().isAfter(decided))
+        .filter(due -> !about.isBefore(due.dueBefore().orElseThrow()))
+        .map(due -> deemedAnswer(endorsement, outcome, decision.place().orElse(0L), due));
+  }
+
+  private static DeemedAnswer deemedAnswer(
+      Step.Endorsement endorsement, EndorsementOutcome outcome, long decided, StepDeadline due) {
+    boolean hours =
+        due.extendedFrom().isEmpty()
+            && due.reckoning().map(r -> r.limit().endsAtExactTime()).orElse(false);
+    Instant since = due.dueBefore().orElseThrow();
+    EventTime end =
+        hours ? new AtInstant(since.minusNanos(1000)) : new OnDate(due.day().orElseThrow());
+    return new DeemedAnswer(
+        decided,
+        outcome.id(),
+        end,
+        since,
+        Reason.of(
+            endorsement.rule(),
+            "step",
+            "“"
+                + endorsement.name()
+                + "” was not answered in time, and silence means: "
+                + outcome.label()
+                + ". The time was "
+                + due.says()));
+  }
+}

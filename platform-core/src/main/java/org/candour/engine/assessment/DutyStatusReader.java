@@ -1,0 +1,98 @@
+package org.candour.engine.assessment;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.body.Register;
+import org.candour.domain.form.Option;
+import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.validation.KnownEntry;
+
+/** Derives the status of one review's duties, whether done once or by each asked agency. */
+record DutyStatusReader(ReviewJournalIndex review, Register register) {
+
+  /** Returns the status of a duty that has been completed. */
+  Optional<StepStatus> recorded(Step.Obligation step) {
+    if (step.owner() instanceof Owner.ByAgency each) {
+      return all(step, asked(step, each));
+    }
+    return review
+        .last(step.id(), StepDone.class)
+        .map(
+            done -> {
+              Optional<String> answer = ((StepDone) done.what()).answer();
+              return StepStatus.met(step, done, answer.orElse("done"), label(step, answer));
+            })
+        .or(() -> byReferral(step));
+  }
+
+  /** Returns the agencies that owe an individual answer. */
+  private Set<String> asked(Step.Obligation step, Owner.ByAgency each) {
+    return new AskedAgencies(review, register).of(step, each);
+  }
+
+  /** Returns whether any asked agency has yet to answer. */
+  boolean owed(Step.Obligation step) {
+    return step.owner() instanceof Owner.ByAgency each
+        && !answers(step).keySet().containsAll(asked(step, each));
+  }
+
+  /** Returns whether any agency is asked. */
+  boolean asksAny(Step.Obligation step) {
+    return step.owner() instanceof Owner.ByAgency each && !asked(step, each).isEmpty();
+  }
+
+  private Optional<StepStatus> byReferral(Step.Obligation step) {
+    return step.byReferral()
+        ? Optional.of(StepStatus.met(step, review.opening(), "done", "Done by the referral"))
+        : Optional.empty();
+  }
+
+  /** Adds each agency's answer so far to the status. */
+  StepStatus answered(Step.Obligation step, StepStatus open) {
+    return step.owner() instanceof Owner.ByAgency ? open.answeredBy(answers(step)) : open;
+  }
+
+  private Optional<StepStatus> all(Step.Obligation step, Set<String> asked) {
+    Map<String, String> answers = answers(step);
+    if (asked.isEmpty() || !answers.keySet().containsAll(asked)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        StepStatus.met(step, latest(step, asked), "done", "All have answered").answeredBy(answers));
+  }
+
+  private Map<String, String> answers(Step.Obligation step) {
+    Map<String, String> answers = new HashMap<>();
+    for (KnownEntry known : review.of(step.id())) {
+      if (known.what() instanceof StepDone stepDone) {
+        stepDone.agency().ifPresent(agency -> answers.put(agency, label(step, stepDone.answer())));
+      }
+    }
+    return answers;
+  }
+
+  /** Answers may be entered in any order, so use the one that occurred last. */
+  private KnownEntry latest(Step.Obligation step, Set<String> asked) {
+    List<KnownEntry> answers =
+        review.of(step.id()).stream()
+            .filter(
+                k ->
+                    k.what() instanceof StepDone stepDone
+                        && stepDone.agency().filter(asked::contains).isPresent())
+            .toList();
+    return answers.stream().max(Comparator.comparing(k -> k.happened().start())).orElseThrow();
+  }
+
+  private static String label(Step.Obligation step, Optional<String> answer) {
+    return answer
+        .flatMap(a -> step.answers().stream().filter(o -> o.id().equals(a)).findFirst())
+        .map(Option::label)
+        .orElse("Done");
+  }
+}

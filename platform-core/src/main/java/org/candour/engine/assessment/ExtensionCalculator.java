@@ -1,0 +1,97 @@
+package org.candour.engine.assessment;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Calculates the extended date of a limit. Extending a decision also extends everything with the
+ * same anchor: its other limits, its endorsements and the steps after it. Target dates do not move
+ * with it.
+ */
+record ExtensionCalculator(ReviewType type, ReviewJournalIndex review, TimeLimitCalculator clock) {
+
+  /**
+   * An extended date.
+   *
+   * @param how a description of how it came about
+   */
+  record ExtendedDate(LocalDate day, String how) {}
+
+  Optional<ExtendedDate> to(Step step, TimeLimit limit) {
+    if (!review.isExtended() || (limit.target() && limit.extension().isEmpty())) {
+      return Optional.empty();
+    }
+    return Stream.concat(direct(step, limit).stream(), inherited(step, limit))
+        .max(Comparator.comparing(ExtendedDate::day));
+  }
+
+  private Optional<ExtendedDate> direct(Step step, TimeLimit limit) {
+    return review
+        .extendedTo(step.id(), limit.rule().id().value())
+        .map(day -> new ExtendedDate(day, "Extended to " + LondonTime.format(day)));
+  }
+
+  private Stream<ExtendedDate> inherited(Step step, TimeLimit limit) {
+    return type.steps().stream()
+        .filter(
+            first -> first instanceof Step.Decision && type.from(first.id()).contains(step.id()))
+        .flatMap(
+            first ->
+                first.limits().stream()
+                    .filter(other -> other.extension().isPresent() && !other.equals(limit))
+                    .filter(other -> sharesAnchor(other, limit))
+                    .flatMap(other -> with(first, other, limit).stream()));
+  }
+
+  private static boolean sharesAnchor(TimeLimit first, TimeLimit second) {
+    return first.shape().hasDeadline()
+        && second.shape().hasDeadline()
+        && first.shape().anchors().equals(second.shape().anchors());
+  }
+
+  /** Moves the limit by as many working days as the other one was extended. */
+  private Optional<ExtendedDate> with(Step first, TimeLimit other, TimeLimit limit) {
+    return review
+        .extendedTo(first.id(), other.rule().id().value())
+        .flatMap(
+            until ->
+                closes(other)
+                    .filter(was -> until.isAfter(was.day()))
+                    .flatMap(
+                        was ->
+                            closes(limit)
+                                .map(
+                                    deadlineCalculation ->
+                                        later(deadlineCalculation, was.day(), until))))
+        .map(
+            day ->
+                new ExtendedDate(
+                    day,
+                    "Moved to "
+                        + LondonTime.format(day)
+                        + ", because “"
+                        + first.name()
+                        + "” was given more time"));
+  }
+
+  private Optional<DeadlineCalculation> closes(TimeLimit limit) {
+    return clock.calculate(limit, Optional.empty()).closes();
+  }
+
+  private LocalDate later(DeadlineCalculation deadlineCalculation, LocalDate was, LocalDate until) {
+    int more =
+        (int)
+            was.plusDays(1)
+                .datesUntil(until.plusDays(1))
+                .filter(clock.calendar()::isWorkingDay)
+                .count();
+    return clock.calendar().after(deadlineCalculation.day(), more);
+  }
+}

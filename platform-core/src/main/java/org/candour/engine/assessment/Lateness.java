@@ -1,0 +1,122 @@
+package org.candour.engine.assessment;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.time.BackwardLimit;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.InclusiveLimit;
+import org.candour.domain.time.Limit;
+import org.candour.domain.time.LimitExcludingMonths;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OfficeDaysCount;
+import org.candour.domain.time.UntilTime;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.domain.time.WorkingDays;
+
+/**
+ * Describes lateness in the unit of the limit: a limit in working days is missed by working days.
+ *
+ * @param unit the limit that supplies the unit; empty for calendar days
+ * @param tooLateFrom the first instant that counts as late
+ */
+public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalendar calendar) {
+  /** Beyond this many hours, lateness is shown in days. */
+  private static final int MOST_HOURS = 72;
+
+  /** Describes the lateness at this time, such as "1 working day". Empty if it is not late. */
+  public Optional<String> at(EventTime when) {
+    if (when.start().isBefore(tooLateFrom)) {
+      return Optional.empty();
+    }
+    LocalDate last = LondonTime.dayOf(tooLateFrom.minus(1, ChronoUnit.MICROS));
+    long hours = Duration.between(tooLateFrom, when.start()).toHours();
+    if (unit.filter(Limit::endsAtExactTime).isPresent() && !when.dayOnly() && hours < MOST_HOURS) {
+      return Optional.of(words(hours, "hour"));
+    }
+    return Optional.of(
+        unit.filter(Lateness::countsWorkingDays).isPresent()
+            ? words(workingDaysBetween(last, when.day(), calendar), "working day")
+            : words(ChronoUnit.DAYS.between(last, when.day()), "day"));
+  }
+
+  /** Returns the unit that a limit shape counts in, if it has a single one. */
+  public static Optional<Limit> unit(TimeLimitShape shape) {
+    if (shape instanceof TimeLimitShape.Within within) {
+      return Optional.of(within.limit());
+    }
+    if (shape instanceof TimeLimitShape.Between between) {
+      return Optional.of(between.window().closes());
+    }
+    if (shape instanceof TimeLimitShape.Ahead ahead) {
+      return Optional.of(ahead.gap().gap());
+    }
+    return shape instanceof TimeLimitShape.Earliest earliest
+            && earliest.of().stream()
+                    .map(within -> countsWorkingDays(within.limit()))
+                    .distinct()
+                    .count()
+                == 1
+        ? Optional.of(earliest.of().get(0).limit())
+        : Optional.empty();
+  }
+
+  private static boolean countsWorkingDays(Limit limit) {
+    return limit instanceof WorkingDays
+        || limit instanceof OfficeDaysCount
+        || (limit instanceof BackwardLimit before && countsWorkingDays(before.gap()))
+        || (limit instanceof LimitExcludingMonths left && countsWorkingDays(left.of()))
+        || (limit instanceof InclusiveLimit inclusiveLimit
+            && countsWorkingDays(inclusiveLimit.of()))
+        || (limit instanceof UntilTime untilTime && countsWorkingDays(untilTime.of()));
+  }
+
+  /**
+   * Describes progress in the unit of the limit, such as "Day 14 of 15 working days". Empty for a
+   * limit that counts hours, counts backwards or has not started.
+   *
+   * @param due the due date, including any extension
+   */
+  static Optional<String> dayOf(
+      DeadlineCalculation deadlineCalculation, LocalDate due, LocalDate today) {
+    Limit limit =
+        deadlineCalculation.limit() instanceof InclusiveLimit including
+            ? including.of()
+            : deadlineCalculation.limit();
+    boolean working = countsWorkingDays(limit);
+    long left = between(today, due, working, deadlineCalculation.calendar());
+    long all =
+        limit instanceof WorkingDays days && due.equals(deadlineCalculation.day())
+            ? days.count()
+            : between(
+                deadlineCalculation.anchor().day(), due, working, deadlineCalculation.calendar());
+    return limit.endsAtExactTime()
+            || limit instanceof BackwardLimit
+            || left > all
+            || today.isAfter(due)
+        ? Optional.empty()
+        : Optional.of("Day " + (all - left) + " of " + words(all, working ? "working day" : "day"));
+  }
+
+  private static long between(
+      LocalDate from, LocalDate until, boolean working, WorkingCalendar calendar) {
+    return working
+        ? workingDaysBetween(from, until, calendar)
+        : Math.max(0, ChronoUnit.DAYS.between(from, until));
+  }
+
+  private static long workingDaysBetween(
+      LocalDate last, LocalDate until, WorkingCalendar calendar) {
+    return last.isBefore(until)
+        ? last.plusDays(1).datesUntil(until.plusDays(1)).filter(calendar::isWorkingDay).count()
+        : 0;
+  }
+
+  private static String words(long count, String unit) {
+    return count == 0 ? "less than 1 " + unit : count + " " + unit + (count == 1 ? "" : "s");
+  }
+}

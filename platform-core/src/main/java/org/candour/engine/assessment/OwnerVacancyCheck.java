@@ -1,0 +1,114 @@
+package org.candour.engine.assessment;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Chair;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.pathway.Owner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks whether the party that owes a step has any holder on a day. A vacant post, or an agency
+ * with no representative, still owes it, so the vacancy has to be shown.
+ */
+public final class OwnerVacancyCheck {
+  private final Owner.ResolutionContext seats;
+  private final LocalDate day;
+  private final Map<String, Optional<String>> cache = new HashMap<>();
+
+  /**
+   * Creates the check for a day.
+   *
+   * @param seats the appointments on that day, and the bodies of the version that the duty uses
+   */
+  public OwnerVacancyCheck(Owner.ResolutionContext seats, LocalDate day) {
+    this.seats = seats;
+    this.day = day;
+  }
+
+  /**
+   * Returns a message if no one can do it. Empty if the role is filled or the service cannot tell.
+   *
+   * @param owes the code of the responsible party
+   */
+  public Optional<String> vacancyMessage(String owes) {
+    return cache.computeIfAbsent(
+        owes,
+        code -> owner(code).filter(owner -> !isFilled(owner)).map(OwnerVacancyCheck::messageFor));
+  }
+
+  /**
+   * A body's seats and chair may depend on unknown facts, in which case they are assumed to be
+   * filled.
+   */
+  private boolean isFilled(Owner owner) {
+    if (owner instanceof Owner.OfBody ofBody) {
+      Body body = seats.bodies().get(ofBody.body());
+      return body == null
+          || body.seats().isEmpty()
+          || body.seats().stream().anyMatch(seat -> seating(body).members(seat, day) > 0);
+    }
+    if (owner instanceof Owner.ChairOf chairOf && !isKnown(seats.bodies().get(chairOf.body()))) {
+      return true;
+    }
+    return seats
+        .appointments()
+        .on(day)
+        .filter(appointment -> mayBe(appointment, owner))
+        .map(Appointment::person)
+        .distinct()
+        .anyMatch(person -> owner.isHeldBy(person, day, seats));
+  }
+
+  /** A cheap pre-filter for appointments that could make their holder the owner. */
+  private static boolean mayBe(Appointment appointment, Owner owner) {
+    if (owner instanceof Owner.HolderOf holderOf) {
+      return appointment.holding() instanceof HoldsPost held && held.post().equals(holderOf.post());
+    }
+    return !(owner instanceof Owner.OfAgency ofAgency)
+        || appointment.agency().equals(ofAgency.agency());
+  }
+
+  private SeatResolver seating(Body body) {
+    return new SeatResolver(seats.register(), body, seats.appointments());
+  }
+
+  private boolean isKnown(@Nullable Body body) {
+    if (body == null) {
+      return false;
+    }
+    Chair chair = body.chair().chair(seats.facts(), day, seats.register());
+    return !chair.posts().isEmpty() || chair.agency().isPresent();
+  }
+
+  private static Optional<Owner> owner(String code) {
+    String id = code.substring(code.indexOf(':') + 1);
+    return switch (code.substring(0, code.length() - id.length())) {
+      case "post:" -> Optional.of(new Owner.HolderOf(id, id));
+      case "agency:" -> Optional.of(new Owner.OfAgency(id, id));
+      case "tag:" -> Optional.of(new Owner.AgencyTagged(id, id));
+      case "body:" -> Optional.of(new Owner.OfBody(id, id));
+      case "chair:" -> Optional.of(new Owner.ChairOf(id, id));
+      default -> Optional.empty();
+    };
+  }
+
+  private static String messageFor(Owner owner) {
+    if (owner instanceof Owner.HolderOf) {
+      return "Nobody holds this post";
+    }
+    if (owner instanceof Owner.OfBody) {
+      return "Nobody has a seat in this body";
+    }
+    return owner instanceof Owner.ChairOf
+        ? "Nobody chairs this body"
+        : owner instanceof Owner.AgencyTagged
+            ? "Nobody acts for any of these agencies"
+            : "Nobody acts for this agency";
+  }
+}

@@ -1,0 +1,81 @@
+package org.candour.engine.assessment;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.Recurrence;
+import org.candour.engine.assessment.StepStatus.State;
+
+/**
+ * Calculates the deadlines of a recurring duty: the missed occurrences, and the current or next
+ * one.
+ */
+record RecurringDeadlines(
+    ReviewJournalIndex review,
+    TimeLimitCalculator clock,
+    Function<String, StepStatus> steps,
+    Instant about) {
+
+  List<StepDeadline> of(TimeLimitShape.Again again, StepStatus standing, StepDeadline due) {
+    return clock
+        .anchors()
+        .apply(again.anchor())
+        .map(at -> of(again, standing, at.when(), due))
+        .orElse(List.of(due));
+  }
+
+  private List<StepDeadline> of(
+      TimeLimitShape.Again again, StepStatus standing, EventTime first, StepDeadline due) {
+    Recurrence.Occurrences rounds =
+        again
+            .recurrence()
+            .on(cutOff(again), first, review.done(standing.step().id()), clock.calendar());
+    List<StepDeadline> all = new ArrayList<>();
+    rounds
+        .missed()
+        .forEach(
+            on -> all.add(at(due, on, StepDeadline.State.MISSED, "Missed: " + on.words() + ". ")));
+    if (standing.state() != State.MET) {
+      DeadlineCalculation soonest = rounds.soonest();
+      String says =
+          (rounds.due().isPresent() ? "" : "Done for this time. Next: ") + soonest.words();
+      all.add(at(due, soonest, state(due, soonest), says + ". "));
+    }
+    return all;
+  }
+
+  /** No occurrences are missed after the step that ends the recurrence. */
+  private EventTime cutOff(TimeLimitShape.Again again) {
+    return again.until().flatMap(id -> steps.apply(id).met()).orElse(new AtInstant(about));
+  }
+
+  private StepDeadline.State state(StepDeadline due, DeadlineCalculation on) {
+    return on.isLate(about) && !due.target() ? StepDeadline.State.OVERDUE : StepDeadline.State.OPEN;
+  }
+
+  private static StepDeadline at(
+      StepDeadline due, DeadlineCalculation on, StepDeadline.State state, String says) {
+    return new StepDeadline(
+        due.review(),
+        due.step(),
+        due.stepName(),
+        due.rule(),
+        due.owes(),
+        due.owesName(),
+        due.target(),
+        state,
+        Optional.of(on),
+        due.opens(),
+        Optional.of(on.tooLateFrom()),
+        says + due.says(),
+        due.anchorPlace(),
+        Optional.empty(),
+        due.barred());
+  }
+}

@@ -1,0 +1,65 @@
+package org.candour.engine.assessment;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.time.EventTime;
+
+/**
+ * Records that a review has ended.
+ *
+ * @param by the step that ended it
+ * @param outcome the label of that step's outcome
+ * @param rule the rule under which it ends the review
+ */
+public record ReviewEnding(Step by, String outcome, Rule rule, EventTime when) {
+
+  /** Returns the ending by the last completed step, or empty if any step is outstanding. */
+  public static Optional<ReviewEnding> byLastStep(List<StepStatus> steps) {
+    return steps.stream().allMatch(StepStatus::isDone)
+        ? steps.stream().flatMap(step -> metBy(step).stream()).reduce(ReviewEnding::later)
+        : Optional.empty();
+  }
+
+  private static Optional<ReviewEnding> metBy(StepStatus step) {
+    return step.met()
+        .filter(when -> step.state() == StepStatus.State.MET)
+        .map(
+            when ->
+                new ReviewEnding(
+                    step.step(), step.outcomeLabel().orElse(""), step.step().rule(), when));
+  }
+
+  private static ReviewEnding later(ReviewEnding reviewEnding, ReviewEnding next) {
+    return reviewEnding.when().start().isAfter(next.when().start()) ? reviewEnding : next;
+  }
+
+  /**
+   * Returns whether a step is still allowed, such as the endorsement of the step that ended the
+   * review.
+   */
+  boolean stillAllows(Step step) {
+    return step.guard().evenWhenClosed()
+        || step.id().equals(by.id())
+        || (step instanceof Step.Endorsement endorsement && endorsement.of().equals(by.id()));
+  }
+
+  /** Builds the refusal for something that is no longer possible. */
+  public Reason reason(String what) {
+    return Reason.of(
+            rule,
+            "step",
+            "“"
+                + what
+                + "” is no longer done: the review ended on "
+                + when.words()
+                + " with “"
+                + outcome
+                + "” ("
+                + by.name()
+                + ").")
+        .withRemedy("If the review was not to end, correct what ended it.");
+  }
+}

@@ -1,0 +1,329 @@
+package org.candour.engine.assessment;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.AgenciesAsked;
+import org.candour.domain.journal.JournalEvent.AgenciesNamed;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.JournalEvent.DayPlanned;
+import org.candour.domain.journal.JournalEvent.DecisionMade;
+import org.candour.domain.journal.JournalEvent.DisagreementSettled;
+import org.candour.domain.journal.JournalEvent.EndorsementGiven;
+import org.candour.domain.journal.JournalEvent.Extended;
+import org.candour.domain.journal.JournalEvent.RecordAnswered;
+import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.journal.JournalEvent.SittingCalledOff;
+import org.candour.domain.journal.JournalEvent.SittingPlanned;
+import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.KnownEntry;
+
+/** The effective entries of one review, indexed by step. */
+public final class ReviewJournalIndex {
+  private final KnownEntry opening;
+  private final ReviewOpened opened;
+  private int version;
+  private final List<KnownEntry> all = new ArrayList<>();
+  private final Map<String, List<KnownEntry>> byStep = new HashMap<>();
+  private final Map<String, LocalDate> extensions = new HashMap<>();
+  private final Map<String, LocalDate> individualDeadlines = new HashMap<>();
+  private final Set<String> involved = new TreeSet<>();
+
+  ReviewJournalIndex(KnownEntry opening, ReviewOpened opened) {
+    this(opening, opened, opening.entry().stamp().framework());
+  }
+
+  private ReviewJournalIndex(KnownEntry opening, ReviewOpened opened, int version) {
+    this.opening = opening;
+    this.opened = opened;
+    this.version = version;
+  }
+
+  /** Creates the record of the case's own duties, under the version it was opened with. */
+  static ReviewJournalIndex ofCase(KnownEntry opening) {
+    return new ReviewJournalIndex(
+        opening, new ReviewOpened(ReviewType.OF_CASE, ReviewType.OF_CASE, "", Map.of()));
+  }
+
+  /** Returns a copy that counts from this referral. */
+  ReviewJournalIndex referred(KnownEntry referral) {
+    ReviewJournalIndex reviewJournalIndex = new ReviewJournalIndex(referral, opened, version);
+    all.forEach(reviewJournalIndex::add);
+    return reviewJournalIndex;
+  }
+
+  /** Switches the review to another framework version. */
+  void migrateTo(int other) {
+    version = other;
+  }
+
+  /** Returns whether this is the record of the case itself rather than of a review. */
+  boolean isOfCase() {
+    return opened.review().equals(ReviewType.OF_CASE);
+  }
+
+  /** Returns the id of the review that an event belongs to, if any. */
+  public static Optional<String> reviewOf(JournalEvent event) {
+    if (event instanceof AgenciesNamed agenciesNamed) {
+      return Optional.of(agenciesNamed.review());
+    }
+    if (event instanceof AgenciesAsked agenciesAsked) {
+      return Optional.of(agenciesAsked.review());
+    }
+    return ReviewStepKey.from(event).map(ReviewStepKey::review);
+  }
+
+  /** Returns the sequence number of the entry that an event corrects or responds to, if any. */
+  public static Optional<Long> targetEntry(JournalEvent event) {
+    if (event instanceof Corrected corrected) {
+      return Optional.of(corrected.place());
+    }
+    return event instanceof RecordAnswered recordAnswered
+        ? Optional.of(recordAnswered.place())
+        : Optional.empty();
+  }
+
+  /**
+   * Returns a copy without the entries of reopened steps, which must be taken again. That includes
+   * the reopening entry itself if it belongs to a later step.
+   *
+   * <p>Sending a decision back reopens the steps after it: work done for the first decision does
+   * not count for the second.
+   */
+  public ReviewJournalIndex reopened(ReviewType type) {
+    List<KnownEntry> taken = all.stream().filter(k -> outcomeOf(k.what()).isPresent()).toList();
+    Map<String, Long> since = new HashMap<>();
+    taken.forEach(
+        known ->
+            stepsReopenedBy(type, known)
+                .flatMap(step -> type.from(step).stream())
+                .forEach(step -> since.put(step, known.place())));
+    taken.forEach(
+        known -> afterSentBack(type, known).forEach(s -> since.merge(s, known.place(), Math::max)));
+    if (since.isEmpty()) {
+      return this;
+    }
+    ReviewJournalIndex left = new ReviewJournalIndex(opening, opened, version);
+    all.stream()
+        .filter(
+            known ->
+                ReviewStepKey.from(known.what())
+                    .map(of -> known.place() > since.getOrDefault(of.step(), 0L))
+                    .orElse(true))
+        .forEach(left::add);
+    left.involved.addAll(involved);
+    return left;
+  }
+
+  /** Returns the steps after a decision that this entry sent back, except its endorsements. */
+  private static Stream<String> afterSentBack(ReviewType type, KnownEntry known) {
+    return ReviewStepKey.from(known.what())
+        .flatMap(of -> type.step(of.step()))
+        .filter(Step.Endorsement.class::isInstance)
+        .map(Step.Endorsement.class::cast)
+        .filter(step -> reopensAll(step, known.what()))
+        .map(
+            step ->
+                type.from(step.of()).stream()
+                    .filter(id -> !isDecisionOrEndorsement(type, id, step.of())))
+        .orElse(Stream.empty());
+  }
+
+  private static boolean reopensAll(Step.Endorsement step, JournalEvent event) {
+    return event instanceof EndorsementGiven endorsementGiven
+        && step.outcome(endorsementGiven.outcome())
+            .filter(outcome -> outcome.effect() == EndorsementOutcome.Effect.RETURNS)
+            .filter(outcome -> !outcome.restStands())
+            .isPresent();
+  }
+
+  /** Returns whether a step is the decision itself or an endorsement of it. */
+  private static boolean isDecisionOrEndorsement(ReviewType type, String id, String decision) {
+    return id.equals(decision)
+        || type.step(id)
+            .filter(s -> s instanceof Step.Endorsement e && e.of().equals(decision))
+            .isPresent();
+  }
+
+  private static Stream<String> stepsReopenedBy(ReviewType type, KnownEntry known) {
+    return ReviewStepKey.from(known.what())
+        .flatMap(of -> type.step(of.step()))
+        .map(
+            step ->
+                outcomeOf(known.what()).stream()
+                    .flatMap(
+                        outcome ->
+                            Stream.concat(
+                                step.sequel(outcome).reopens().stream(),
+                                reopenedBySubstitution(type, step, outcome))))
+        .orElse(Stream.empty());
+  }
+
+  /** An option reopens the same steps when an endorser substitutes it. */
+  private static Stream<String> reopenedBySubstitution(ReviewType type, Step step, String outcome) {
+    return step instanceof Step.Endorsement endorsement
+        ? endorsement.outcome(outcome).flatMap(EndorsementOutcome::instead).stream()
+            .flatMap(
+                option ->
+                    type.step(endorsement.of()).stream()
+                        .flatMap(decision -> decision.sequel(option).reopens().stream()))
+        : Stream.empty();
+  }
+
+  /** Returns the option or outcome that an event gives its step. */
+  public static Optional<String> outcomeOf(JournalEvent event) {
+    if (event instanceof DecisionMade decisionMade) {
+      return Optional.of(decisionMade.option());
+    }
+    if (event instanceof DisagreementSettled disagreementSettled) {
+      return Optional.of(disagreementSettled.option());
+    }
+    return event instanceof EndorsementGiven endorsementGiven
+        ? Optional.of(endorsementGiven.outcome())
+        : Optional.empty();
+  }
+
+  void add(KnownEntry known) {
+    all.add(known);
+    if (known.what() instanceof AgenciesNamed named) {
+      involved.addAll(named.agencies());
+    } else if (known.what() instanceof AgenciesAsked asked) {
+      asked
+          .by()
+          .ifPresent(
+              day ->
+                  asked
+                      .agencies()
+                      .forEach(a -> individualDeadlines.put(key(asked.step(), a), day)));
+    } else if (known.what() instanceof Extended extended) {
+      extensions.put(key(extended.step(), extended.rule()), extended.until());
+    } else {
+      ReviewStepKey.from(known.what())
+          .ifPresent(of -> byStep.computeIfAbsent(of.step(), s -> new ArrayList<>()).add(known));
+    }
+  }
+
+  public String id() {
+    return opened.review();
+  }
+
+  public String type() {
+    return opened.type();
+  }
+
+  public String agency() {
+    return opened.agency();
+  }
+
+  public KnownEntry opening() {
+    return opening;
+  }
+
+  public int version() {
+    return version;
+  }
+
+  public Set<String> involved() {
+    return involved;
+  }
+
+  /** Returns whether any of the review's limits has been extended. */
+  boolean isExtended() {
+    return !extensions.isEmpty();
+  }
+
+  /** Returns the extended date of a step's limit under this rule, if any. */
+  Optional<LocalDate> extendedTo(String step, String rule) {
+    return Optional.ofNullable(extensions.get(key(step, rule)));
+  }
+
+  /** Returns an agency's individual deadline for a step, if any. */
+  Optional<LocalDate> individualDeadline(String step, String agency) {
+    return Optional.ofNullable(individualDeadlines.get(key(step, agency)));
+  }
+
+  /** The key includes the step, because two steps may have limits under the same rule. */
+  private static String key(String step, String rule) {
+    return step + " " + rule;
+  }
+
+  /** Returns a step's entries, in order. */
+  public List<KnownEntry> of(String step) {
+    return byStep.getOrDefault(step, List.of());
+  }
+
+  /** Returns a step's latest entry of one type. */
+  Optional<KnownEntry> last(String step, Class<? extends JournalEvent> kind) {
+    return of(step).stream().filter(k -> kind.isInstance(k.what())).reduce((a, b) -> b);
+  }
+
+  /** Returns each time that a step was done. */
+  List<EventTime> done(String step) {
+    return of(step).stream()
+        .filter(k -> k.what() instanceof StepDone)
+        .map(KnownEntry::happened)
+        .toList();
+  }
+
+  /** A planned date, and the sequence number of the entry that set it. */
+  record Planned(EventTime on, long place) {}
+
+  /** Returns a step's latest planned date. */
+  Optional<Planned> planned(String step) {
+    return of(step).stream()
+        .filter(k -> !isCalledOff(k))
+        .flatMap(k -> plan(k).stream())
+        .reduce((a, b) -> b);
+  }
+
+  /** Returns whether the entry schedules a meeting that was later cancelled. */
+  private boolean isCalledOff(KnownEntry known) {
+    return known.what() instanceof SittingPlanned sittingPlanned
+        && of(sittingPlanned.step()).stream()
+            .filter(later -> later.place() > known.place())
+            .anyMatch(
+                later ->
+                    later.what() instanceof SittingCalledOff off
+                        && off.meeting().equals(sittingPlanned.meeting())
+                        && off.item().equals(sittingPlanned.item()));
+  }
+
+  private static Optional<Planned> plan(KnownEntry known) {
+    if (known.what() instanceof DayPlanned dayPlanned) {
+      return Optional.of(new Planned(dayPlanned.on(), known.place()));
+    }
+    return known.what() instanceof SittingPlanned sittingPlanned
+        ? Optional.of(new Planned(sittingPlanned.on(), known.place()))
+        : Optional.empty();
+  }
+
+  /** Returns a body's meetings scheduled for this review, each with its latest date. */
+  List<Planned> meetingsOf(String body) {
+    Map<String, Planned> last = new HashMap<>();
+    byStep.values().stream()
+        .flatMap(List::stream)
+        .sorted(Comparator.comparing(KnownEntry::place))
+        .forEach(
+            k -> {
+              if (k.what() instanceof SittingPlanned sittingPlanned
+                  && sittingPlanned.body().equals(body)
+                  && !isCalledOff(k)) {
+                last.put(sittingPlanned.meeting(), new Planned(sittingPlanned.on(), k.place()));
+              }
+            });
+    return List.copyOf(last.values());
+  }
+}

@@ -1,0 +1,157 @@
+package org.candour.engine.assessment;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
+
+/**
+ * The status of one review.
+ *
+ * @param version the framework version that it uses
+ * @param opened when its referral was received
+ * @param tests each criteria test with its detailed result; they are advisory only
+ * @param offers the available actions, with any reasons that block them
+ * @param closed the outcome that ended it permanently; empty while more can be done
+ * @param ended the same, or its last step once none is outstanding; in that case the review reopens
+ *     if another step opens
+ * @param prohibited what may not be done in it, given the case's facts
+ */
+public record ReviewStatus(
+    String review,
+    ReviewType type,
+    int version,
+    EventTime opened,
+    String agency,
+    List<TestReport> tests,
+    List<StepStatus> steps,
+    List<Offer> offers,
+    Optional<ReviewEnding> closed,
+    Optional<ReviewEnding> ended,
+    List<Reason> prohibited) {
+  public ReviewStatus {
+    tests = LazyList.orCopy(tests);
+    steps = List.copyOf(steps);
+    offers = LazyList.orCopy(offers);
+    prohibited = List.copyOf(prohibited);
+  }
+
+  public ReviewStatus withOffers(List<Offer> offers) {
+    return new ReviewStatus(
+        review, type, version, opened, agency, tests, steps, offers, closed, ended, prohibited);
+  }
+
+  /** Returns a copy that notes deadlines whose responsible role is vacant. */
+  public ReviewStatus owedBy(OwnerVacancyCheck responsible) {
+    return with(
+        steps.stream()
+            .map(s -> s.withDeadlines(s.due().stream().map(d -> d.owedBy(responsible)).toList()))
+            .toList());
+  }
+
+  /** Returns a copy in which no step is required any longer, for this reason. */
+  ReviewStatus withNothingOwed(Reason why) {
+    return with(steps.stream()
+            .map(
+                s ->
+                    s.isDone()
+                        ? s
+                        : StepStatus.bare(s.step(), StepStatus.State.NOT_ASKED, List.of(why))
+                            .answeredBy(s.byAgency()))
+            .toList())
+        .withOffers(List.of());
+  }
+
+  /** Returns a copy with the blocks from the case's disagreements applied. */
+  public ReviewStatus blockedBy(DisagreementBlocks blocks) {
+    if (blocks.isEmpty()) {
+      return this;
+    }
+    List<StepStatus> held =
+        steps.stream()
+            .map(s -> s.isDone() ? s : s.waitingFor(blocks.against(review, s, Optional.empty())))
+            .toList();
+    return with(held);
+  }
+
+  ReviewStatus without(List<HiddenStep> unseen) {
+    Set<String> gone =
+        unseen.stream()
+            .filter(u -> u.review().equals(review))
+            .map(u -> u.step().id())
+            .collect(Collectors.toSet());
+    return new ReviewStatus(
+        review,
+        type,
+        version,
+        opened,
+        agency,
+        tests,
+        steps.stream().filter(s -> !gone.contains(s.step().id())).toList(),
+        offers.stream().filter(o -> !gone.contains(o.step())).toList(),
+        closed,
+        ended,
+        prohibited);
+  }
+
+  ReviewStatus withheld() {
+    return new ReviewStatus(
+        review,
+        type,
+        version,
+        opened,
+        agency,
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
+  }
+
+  public ReviewStatus with(List<StepStatus> steps) {
+    return new ReviewStatus(
+        review, type, version, opened, agency, tests, steps, offers, closed, ended, prohibited);
+  }
+
+  ReviewStatus testedOn(Facts facts) {
+    return new ReviewStatus(
+        review,
+        type,
+        version,
+        opened,
+        agency,
+        tests(type, facts),
+        steps,
+        offers,
+        closed,
+        ended,
+        prohibited);
+  }
+
+  public Optional<StepStatus> step(String id) {
+    return steps.stream().filter(s -> s.step().id().equals(id)).findFirst();
+  }
+
+  /** Returns the deadlines of all steps. */
+  public List<StepDeadline> due() {
+    return steps.stream().flatMap(s -> s.due().stream()).toList();
+  }
+
+  /** A criteria test of the review type, with its result. */
+  public record TestReport(WeightedCriterion test, Finding finding) {}
+
+  public static List<TestReport> tests(ReviewType type, Facts facts) {
+    return new LazyList<>(
+        () ->
+            type.tests().stream()
+                .map(t -> new TestReport(t, t.criterion().evaluate(facts)))
+                .toList());
+  }
+}

@@ -1,0 +1,191 @@
+package org.candour.engine.assessment;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.Optional;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.BlackoutDays;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.Limit;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * A deadline: who owes a step, by when, and counted from what.
+ *
+ * @param owes the code of the responsible party; the individual agency if each involved agency owes
+ *     it
+ * @param owesName that party's display name
+ * @param reckoning how the date was calculated; empty if its anchor has not occurred or no limit is
+ *     set
+ * @param opens the start of the window, before which it is too early
+ * @param says a full description, even if there is no date
+ * @param anchorPlace the sequence number of the entry it counts from, or 0; with the due time it
+ *     identifies the occurrence
+ * @param extendedFrom the due date before any extension
+ * @param barred the blackout days
+ * @param met when it was met; empty until then
+ * @param nobody a message if no one holds the responsible role; otherwise empty
+ */
+public record StepDeadline(
+    String review,
+    String step,
+    String stepName,
+    Rule rule,
+    String owes,
+    String owesName,
+    boolean target,
+    State state,
+    Optional<DeadlineCalculation> reckoning,
+    Optional<DeadlineCalculation> opens,
+    Optional<Instant> dueBefore,
+    String says,
+    long anchorPlace,
+    Optional<LocalDate> extendedFrom,
+    Optional<BlackoutDays> barred,
+    Optional<EventTime> met,
+    Optional<String> nobody) {
+  /** Creates a deadline that has not been met. */
+  public StepDeadline(
+      String review,
+      String step,
+      String stepName,
+      Rule rule,
+      String owes,
+      String owesName,
+      boolean target,
+      State state,
+      Optional<DeadlineCalculation> reckoning,
+      Optional<DeadlineCalculation> opens,
+      Optional<Instant> dueBefore,
+      String says,
+      long anchorPlace,
+      Optional<LocalDate> extendedFrom,
+      Optional<BlackoutDays> barred) {
+    this(
+        review,
+        step,
+        stepName,
+        rule,
+        owes,
+        owesName,
+        target,
+        state,
+        reckoning,
+        opens,
+        dueBefore,
+        says,
+        anchorPlace,
+        extendedFrom,
+        barred,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** Orders by due time, with undated deadlines last. */
+  public static final Comparator<StepDeadline> SOONEST =
+      Comparator.comparing(d -> d.dueBefore().orElse(Instant.MAX));
+
+  /** The state of a deadline. */
+  public enum State {
+    /** Its anchor event has not occurred. */
+    NOT_YET_RUNNING,
+    OPEN,
+    OVERDUE,
+    MET,
+    MET_LATE,
+    /** An occurrence of a recurring duty that passed and cannot be made up. */
+    MISSED,
+    /** Its step was never started and is no longer required. */
+    NO_LONGER_ASKED
+  }
+
+  /** The agency that owes it, where each agency answers separately. */
+  public Optional<String> agency() {
+    return owes.startsWith("agency:")
+        ? Optional.of(owes.substring("agency:".length()))
+        : Optional.empty();
+  }
+
+  /** Returns whether it is still owed. */
+  public boolean isOpen() {
+    return state == State.OPEN || state == State.OVERDUE || state == State.NOT_YET_RUNNING;
+  }
+
+  /** Returns a copy with the time at which it was met. */
+  StepDeadline met(Optional<EventTime> when) {
+    return with(when, nobody);
+  }
+
+  /** Returns a copy that notes if the responsible role is vacant. */
+  StepDeadline owedBy(OwnerVacancyCheck responsible) {
+    return isOpen() ? with(met, responsible.vacancyMessage(owes)) : this;
+  }
+
+  private StepDeadline with(Optional<EventTime> when, Optional<String> left) {
+    return new StepDeadline(
+        review,
+        step,
+        stepName,
+        rule,
+        owes,
+        owesName,
+        target,
+        state,
+        reckoning,
+        opens,
+        dueBefore,
+        says,
+        anchorPlace,
+        extendedFrom,
+        barred,
+        when,
+        left);
+  }
+
+  /** Describes how late it was met, or is now, in the unit of its limit. Empty if it is on time. */
+  public Optional<String> late(Instant now) {
+    return state == State.MET_LATE
+        ? met.flatMap(this::lateAt)
+        : state == State.OVERDUE ? lateAt(new AtInstant(now)) : Optional.empty();
+  }
+
+  /**
+   * Describes how late it would be at this time, in the unit of its limit, such as "1 working day".
+   */
+  public Optional<String> lateAt(EventTime when) {
+    return dueBefore.flatMap(
+        before ->
+            reckoning.flatMap(
+                deadlineCalculation ->
+                    new Lateness(unit(deadlineCalculation), before, deadlineCalculation.calendar())
+                        .at(when)));
+  }
+
+  /** Describes progress, such as "Day 14 of 15 working days". Empty if that does not apply. */
+  public Optional<String> dayOf(Instant now) {
+    return state != State.OPEN
+        ? Optional.empty()
+        : day()
+            .flatMap(
+                last -> reckoning.flatMap(r -> Lateness.dayOf(r, last, LondonTime.dayOf(now))));
+  }
+
+  /** Extensions run to the end of a day, so an extended limit no longer counts in hours. */
+  private Optional<Limit> unit(DeadlineCalculation deadlineCalculation) {
+    return Optional.of(deadlineCalculation.limit())
+        .filter(limit -> !limit.endsAtExactTime() || extendedFrom.isEmpty());
+  }
+
+  /** Returns why the due date is not a working day, or empty if it is one. */
+  public Optional<String> closed() {
+    return day().flatMap(day -> reckoning.flatMap(r -> r.calendar().closed(day)));
+  }
+
+  /** Returns the last day on which it is on time. */
+  public Optional<LocalDate> day() {
+    return dueBefore.map(before -> LondonTime.dayOf(before.minusNanos(1000)));
+  }
+}

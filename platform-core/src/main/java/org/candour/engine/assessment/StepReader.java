@@ -1,0 +1,346 @@
+package org.candour.engine.assessment;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.OutcomeEffect;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.Prohibitions;
+
+/**
+ * Derives the status of each step of one review. Steps refer to each other, so each is computed on
+ * first use and memoised.
+ */
+public final class StepReader {
+  private final ReviewType type;
+  private final ReviewJournalIndex review;
+  private final DutyStatusReader duties;
+  private final DecisionStatusReader decisions;
+  private final CaseJournalIndex record;
+  private final Prohibitions prohibitions;
+
+  /** An ending imposed from outside; empty if only the review's own steps can end it. */
+  private final Optional<ReviewEnding> ended;
+
+  /** The steps that can end the review. */
+  private final List<Step> closingSteps;
+
+  private final StepDeadlineBuilder deadlines;
+  private final Map<String, Step> byId;
+  private final Map<String, StepStatus> cache = new HashMap<>();
+  private final StepPrerequisites prerequisites = new StepPrerequisites(this::of);
+
+  public StepReader(
+      Framework framework,
+      ReviewType type,
+      ReviewJournalIndex review,
+      CaseJournalIndex record,
+      WorkingCalendar calendar,
+      Instant about,
+      Map<String, DeemedAnswer> silent,
+      Optional<ReviewEnding> ended) {
+    this.type = type;
+    this.ended = ended;
+    this.review = review;
+    this.duties = new DutyStatusReader(review, framework.register());
+    this.decisions = new DecisionStatusReader(type, review, framework.ladders(), silent);
+    this.record = record;
+    this.closingSteps = type.steps().stream().filter(Step::mayClose).toList();
+    this.prohibitions = new Prohibitions(type, record.facts());
+    this.byId = type.byId();
+    TimeLimitCalculator clock =
+        new TimeLimitCalculator(calendar, new AnchorResolver(record, review, calendar, this::of));
+    this.deadlines =
+        new StepDeadlineBuilder(
+            framework,
+            review,
+            clock,
+            new ExtensionCalculator(type, review, clock),
+            new LeadTime(type, this::of, calendar),
+            new EscalationDeadlines(review, record.facts(), calendar, about),
+            this::evaluate,
+            about);
+  }
+
+  /**
+   * Returns the status of every step. Deadlines are calculated last, once all steps have been read,
+   * because a limit may count from a later step, such as an endorsement that sends a decision back.
+   */
+  public List<StepStatus> all() {
+    List<StepStatus> states =
+        withRecurrencesEnded(type.steps().stream().map(s -> of(s.id())).toList());
+    return states.stream()
+        .map(s -> s.withDeadlines(deadlines.of(s)).plannedFor(planned(s)))
+        .toList();
+  }
+
+  /**
+   * Stops a review's open-ended recurring duties once all its other steps are done. Recurring
+   * duties of the case itself continue.
+   */
+  private List<StepStatus> withRecurrencesEnded(List<StepStatus> all) {
+    boolean over =
+        !type.isOfCase()
+            && all.stream().anyMatch(s -> s.state() == State.MET)
+            && all.stream().allMatch(s -> s.isDone() || recursIndefinitely(s.step()));
+    return over
+        ? all.stream()
+            .map(s -> s.isDone() ? s : StepStatus.bare(s.step(), State.NOT_ASKED, List.of()))
+            .toList()
+        : all;
+  }
+
+  /** Returns whether the duty recurs and no remaining step can end it. */
+  private boolean recursIndefinitely(Step step) {
+    return step instanceof Step.Obligation duty
+        && duty.again()
+            .map(again -> again.until().map(id -> of(id).isDone()).orElse(true))
+            .orElse(false);
+  }
+
+  private Optional<EventTime> planned(StepStatus standing) {
+    return review.planned(standing.step().id()).map(ReviewJournalIndex.Planned::on);
+  }
+
+  /** Returns a step's deadlines. Call it only when every step they may count from can be read. */
+  List<StepDeadline> dueOf(StepStatus standing) {
+    return deadlines.of(standing);
+  }
+
+  /**
+   * Returns a step's status without deadlines. A step in a dependency cycle waits for itself;
+   * framework validation rejects such cycles.
+   */
+  StepStatus of(String id) {
+    StepStatus known = cache.get(id);
+    if (known == null) {
+      Step step = Optional.ofNullable(byId.get(id)).orElseThrow();
+      cache.put(id, StepStatus.bare(step, State.WAITS, List.of()));
+      known = computeStatus(step);
+      cache.put(id, known);
+    }
+    return known;
+  }
+
+  /** Returns what ended the review, if it has ended. */
+  public Optional<ReviewEnding> closed() {
+    return ended.or(() -> closingSteps.stream().flatMap(step -> ends(step).stream()).findFirst());
+  }
+
+  private Optional<ReviewEnding> ends(Step step) {
+    return recorded(step)
+        .filter(stepStatus -> stepStatus.state() == State.MET)
+        .filter(
+            stepStatus ->
+                stepStatus.outcome().map(step::sequel).map(OutcomeEffect::closes).orElse(false))
+        .map(
+            stepStatus ->
+                new ReviewEnding(
+                    step,
+                    stepStatus.outcomeLabel().orElse(""),
+                    rule(step, stepStatus),
+                    stepStatus.since().orElseThrow()));
+  }
+
+  private static Rule rule(Step step, StepStatus stepStatus) {
+    return step instanceof Step.Decision decision
+        ? stepStatus
+            .outcome()
+            .flatMap(decision::option)
+            .flatMap(DecisionOption::rule)
+            .orElse(decision.rule())
+        : step.rule();
+  }
+
+  /** Steps still outstanding when the review ends are no longer required. */
+  private StepStatus computeStatus(Step step) {
+    StepStatus standing = whileOpen(step);
+    return standing.isDone()
+        ? standing
+        : closed()
+            .filter(closed -> !closed.stillAllows(step))
+            .map(
+                closed ->
+                    StepStatus.bare(step, State.NOT_ASKED, List.of(closed.reason(step.name()))))
+            .orElse(standing);
+  }
+
+  private StepStatus whileOpen(Step step) {
+    if (step instanceof Step.Obligation duty && duty.again().isPresent()) {
+      return recurringStatus(duty, duty.again().get());
+    }
+    if (step instanceof Step.Obligation duty && !duty.guard().answered().isEmpty()) {
+      return followUpStatus(duty);
+    }
+    return recorded(step)
+        .orElseGet(
+            () -> {
+              StepStatus open = guarded(step);
+              return step instanceof Step.Obligation duty
+                  ? duties.answered(duty, open)
+                  : step instanceof Step.Endorsement endorsement
+                      ? open.answering(decisions.sentBack(endorsement))
+                      : open;
+            });
+  }
+
+  /**
+   * An agency is asked as soon as it gives the qualifying answer to an earlier step. More may be
+   * added until all have answered that step.
+   */
+  private StepStatus followUpStatus(Step.Obligation duty) {
+    List<StepStatus> missing =
+        duty.guard().answered().stream()
+            .map(how -> of(how.step()))
+            .filter(earlier -> !earlier.isDone())
+            .toList();
+    if (!missing.isEmpty()) {
+      StepStatus open = duties.answered(duty, guarded(duty));
+      return duties.owed(duty)
+          ? open
+          : open.waitingFor(List.of(prerequisiteMissing(duty, missing)));
+    }
+    return duties.asksAny(duty)
+        ? duties.recorded(duty).orElseGet(() -> duties.answered(duty, guarded(duty)))
+        : StepStatus.bare(duty, State.NOT_ASKED, List.of());
+  }
+
+  /** A recurring duty stays open until the step that ends it is met. */
+  private StepStatus recurringStatus(Step.Obligation duty, TimeLimitShape.Again again) {
+    boolean over = again.until().map(id -> of(id).state() == State.MET).orElse(false);
+    return over
+        ? duties.recorded(duty).orElseGet(() -> StepStatus.bare(duty, State.NOT_ASKED, List.of()))
+        : guarded(duty);
+  }
+
+  private Optional<StepStatus> recorded(Step step) {
+    if (step instanceof Step.Decision decision) {
+      return decisions.recorded(decision);
+    }
+    return step instanceof Step.Endorsement endorsement
+        ? decisions.recorded(endorsement)
+        : duties.recorded((Step.Obligation) step);
+  }
+
+  /**
+   * Evaluates the guard of a step that has not been done: whether it is required, and what it is
+   * waiting for.
+   */
+  private StepStatus guarded(Step step) {
+    List<Reason> forbidden = prohibitions.against(step, Optional.empty());
+    if (!forbidden.isEmpty()) {
+      return StepStatus.bare(step, State.NOT_ASKED, forbidden);
+    }
+    StepPrerequisites.PrerequisiteState prerequisite = prerequisites.to(step);
+    if (prerequisite.closed()) {
+      return StepStatus.bare(step, State.NOT_ASKED, List.of());
+    }
+    List<Reason> waits = new ArrayList<>(prohibitions.notKnown(step, Optional.empty()));
+    if (step.guard().onlyWhen().isPresent()) {
+      Finding finding = evaluate(step.guard().onlyWhen().get());
+      if (finding.answer() == Answer.NO) {
+        return StepStatus.bare(step, State.NOT_ASKED, List.of());
+      }
+      if (finding.answer() == Answer.NOT_KNOWN) {
+        waits.add(notKnown(step, finding));
+      }
+    }
+    if (step instanceof Step.Endorsement endorsement) {
+      endorsable(endorsement, waits);
+    }
+    prerequisite.first().forEach(first -> waits.add(prerequisiteMissing(step, first)));
+    return StepStatus.bare(step, waits.isEmpty() ? State.OPEN : State.WAITS, waits);
+  }
+
+  /** Evaluates a criterion against the case's facts and the outcomes of the steps it refers to. */
+  private Finding evaluate(Criterion criterion) {
+    Map<String, Value> outcomes = new HashMap<>();
+    criterion
+        .steps()
+        .map(this::of)
+        .filter(StepStatus::isDone)
+        .forEach(
+            step ->
+                outcomes.put(
+                    Criterion.CameTo.fact(step.step().id()),
+                    new Value.Choice(
+                        step.state() == State.NOT_ASKED
+                            ? Criterion.CameTo.NOT_ASKED
+                            : step.outcome().orElse(""))));
+    return criterion.evaluate(outcomes.isEmpty() ? record.facts() : record.facts().with(outcomes));
+  }
+
+  private void endorsable(Step.Endorsement step, List<Reason> waits) {
+    StepStatus decision = of(step.of());
+    if (decision.state() != State.MET) {
+      waits.add(
+          Reason.of(
+                  step.rule(),
+                  "There is nothing to answer yet on “"
+                      + decision.step().name()
+                      + "”: "
+                      + describe(decision.state())
+                      + ".")
+              .withRemedy("Record “" + decision.step().name() + "” first."));
+    }
+  }
+
+  private Reason notKnown(Step step, Finding finding) {
+    String facts = String.join("; ", finding.because(Answer.NOT_KNOWN));
+    return Reason.of(
+            step.rule(),
+            "We cannot tell yet whether “"
+                + step.name()
+                + "” is asked for. First say whether this is so: "
+                + facts
+                + ".")
+        .withRemedy("Record what is known about it in the facts of the case.");
+  }
+
+  /**
+   * Builds the refusal saying that this prerequisite, or one of these alternatives, must be
+   * completed first.
+   */
+  public static Reason prerequisiteMissing(Step step, List<StepStatus> any) {
+    StepStatus first = any.get(0);
+    String names =
+        Sentence.or(
+            any.stream()
+                .map(stepStatus -> "“" + stepStatus.step().name() + "”")
+                .distinct()
+                .toList());
+    String says =
+        names
+            + " comes first, and "
+            + (any.size() == 1 ? describe(first.state()) : "none of them has been recorded")
+            + ".";
+    // Even a weakly enforced rule fixes the order, so skipping ahead requires a reason.
+    boolean weak = step.rule().level().compareTo(Enforcement.REFUSE_UNLESS_REASON) > 0;
+    Rule rule = weak ? step.rule().at(Enforcement.REFUSE_UNLESS_REASON) : step.rule();
+    return Reason.of(rule, says).withRemedy("Record " + names + " first.");
+  }
+
+  private static String describe(State state) {
+    return state == State.RETURNED
+        ? "it was sent back to be answered"
+        : state == State.WITH_LADDER ? "those who decide it disagree" : "it has not been recorded";
+  }
+}

@@ -1,0 +1,229 @@
+package org.candour.engine.assessment;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.time.BackwardLimit;
+import org.candour.domain.time.BlackoutDays;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.EarliestDeadline;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WindowCalculation;
+import org.candour.domain.time.WorkingCalendar;
+
+/** Calculates the deadlines of one review from the events that have occurred. */
+record TimeLimitCalculator(
+    WorkingCalendar calendar, Function<DeadlineAnchor, Optional<Anchored>> anchors) {
+
+  /** The time of an anchor event, and the sequence number of its entry. */
+  record Anchored(EventTime when, long place) {}
+
+  /**
+   * The result of calculating one time limit.
+   *
+   * @param closes the calculated deadline; empty if its anchor has not occurred or there is none
+   * @param barred the blackout days
+   */
+  record CalculatedLimit(
+      Optional<DeadlineCalculation> opens,
+      Optional<DeadlineCalculation> closes,
+      Optional<BlackoutDays> barred,
+      String says,
+      long anchorPlace) {
+    CalculatedLimit(
+        Optional<DeadlineCalculation> opens,
+        Optional<DeadlineCalculation> closes,
+        String says,
+        long anchorPlace) {
+      this(opens, closes, Optional.empty(), says, anchorPlace);
+    }
+  }
+
+  CalculatedLimit calculate(TimeLimit limit, Optional<LocalDate> set) {
+    TimeLimitShape shape = limit.shape();
+    if (shape instanceof TimeLimitShape.Within within) {
+      return within(within);
+    }
+    if (shape instanceof TimeLimitShape.Between between) {
+      return between(between);
+    }
+    if (shape instanceof TimeLimitShape.NotBefore notBefore) {
+      return notBefore(notBefore);
+    }
+    return shape instanceof TimeLimitShape.Earliest earliest
+        ? earliest(earliest)
+        : others(shape, set);
+  }
+
+  private CalculatedLimit others(TimeLimitShape shape, Optional<LocalDate> set) {
+    if (shape instanceof TimeLimitShape.Ahead ahead) {
+      return within(
+          new TimeLimitShape.Within(new BackwardLimit(ahead.gap().gap()), ahead.anchor()));
+    }
+    if (shape instanceof TimeLimitShape.NotNear near) {
+      return near(near);
+    }
+    if (shape instanceof TimeLimitShape.NotOn notOn) {
+      return blackout(new BlackoutDays.OfTheWeek(notOn.days(), calendar), "", 0);
+    }
+    if (shape instanceof TimeLimitShape.NotBetween between) {
+      return blackout(between.days(), "", 0);
+    }
+    return shape instanceof TimeLimitShape.Again again ? recurring(again) : byCase(shape, set);
+  }
+
+  private CalculatedLimit near(TimeLimitShape.NotNear near) {
+    return anchors
+        .apply(near.anchor())
+        .map(
+            at ->
+                blackout(
+                    near.eachYear()
+                        ? new BlackoutDays.Yearly(near.gap(), at.when(), calendar)
+                        : BlackoutDays.around(near.gap(), at.when(), calendar),
+                    ". Counted from: " + near.anchor().name() + ".",
+                    at.place()))
+        .orElseGet(
+            () ->
+                notStarted(
+                    "Not within " + near.gap().words() + " of: " + near.anchor().name(),
+                    near.anchor()));
+  }
+
+  private static CalculatedLimit blackout(BlackoutDays days, String counted, long place) {
+    String says = "Not " + days.words() + counted;
+    return new CalculatedLimit(Optional.empty(), Optional.empty(), Optional.of(days), says, place);
+  }
+
+  /**
+   * Determines only whether the recurrence has started. {@link RecurringDeadlines} calculates the
+   * dates.
+   */
+  private CalculatedLimit recurring(TimeLimitShape.Again again) {
+    String says = "Due " + again.recurrence().words() + ", from: " + again.anchor().name();
+    return anchors
+        .apply(again.anchor())
+        .map(at -> new CalculatedLimit(Optional.empty(), Optional.empty(), says + ".", at.place()))
+        .orElseGet(() -> notStarted(says, again.anchor()));
+  }
+
+  private CalculatedLimit within(TimeLimitShape.Within within) {
+    return anchors
+        .apply(within.anchor())
+        .map(
+            at -> {
+              DeadlineCalculation closes = within.limit().from(at.when(), calendar);
+              return new CalculatedLimit(
+                  Optional.empty(),
+                  Optional.of(closes),
+                  words(closes, within.anchor()),
+                  at.place());
+            })
+        .orElseGet(
+            () ->
+                notStarted("Due " + within.limit().since(within.anchor().name()), within.anchor()));
+  }
+
+  private CalculatedLimit between(TimeLimitShape.Between between) {
+    return anchors
+        .apply(between.anchor())
+        .map(
+            at -> {
+              WindowCalculation window = between.window().from(at.when(), calendar);
+              String says = window.explain() + ". Counted from: " + between.anchor().name() + ".";
+              return new CalculatedLimit(
+                  Optional.of(window.opens()), Optional.of(window.closes()), says, at.place());
+            })
+        .orElseGet(
+            () ->
+                notStarted(
+                    "Due " + between.window().words() + " after " + between.anchor().name(),
+                    between.anchor()));
+  }
+
+  private CalculatedLimit notBefore(TimeLimitShape.NotBefore notBefore) {
+    return anchors
+        .apply(notBefore.anchor())
+        .map(
+            at -> {
+              DeadlineCalculation opens = notBefore.gap().gap().from(at.when(), calendar);
+              String says = "Not before " + words(opens, notBefore.anchor());
+              return new CalculatedLimit(Optional.of(opens), Optional.empty(), says, at.place());
+            })
+        .orElseGet(
+            () ->
+                notStarted(
+                    "Not before "
+                        + notBefore.gap().gap().words()
+                        + " after "
+                        + notBefore.anchor().name(),
+                    notBefore.anchor()));
+  }
+
+  private CalculatedLimit earliest(TimeLimitShape.Earliest earliest) {
+    List<CalculatedLimit> running = new ArrayList<>();
+    List<String> waiting = new ArrayList<>();
+    for (TimeLimitShape.Within within : earliest.of()) {
+      CalculatedLimit reckoned = within(within);
+      if (reckoned.closes().isPresent()) {
+        running.add(reckoned);
+      } else {
+        waiting.add(reckoned.says());
+      }
+    }
+    return running.isEmpty()
+        ? new CalculatedLimit(Optional.empty(), Optional.empty(), String.join(" ", waiting), 0)
+        : governing(running, waiting);
+  }
+
+  private static CalculatedLimit governing(List<CalculatedLimit> running, List<String> waiting) {
+    EarliestDeadline all =
+        new EarliestDeadline(running.stream().flatMap(r -> r.closes().stream()).toList());
+    DeadlineCalculation governs = all.governing();
+    long place =
+        running.stream()
+            .filter(r -> r.closes().equals(Optional.of(governs)))
+            .mapToLong(CalculatedLimit::anchorPlace)
+            .findFirst()
+            .orElse(0);
+    String says =
+        running.stream()
+            .sorted(
+                Comparator.comparing(
+                    r -> r.closes().map(DeadlineCalculation::tooLateFrom).orElseThrow()))
+            .map(CalculatedLimit::says)
+            .collect(Collectors.joining(" Also counted: ", "The earliest clock governs. ", ""));
+    String also = waiting.isEmpty() ? "" : " " + String.join(" ", waiting);
+    return new CalculatedLimit(Optional.empty(), Optional.of(governs), says + also, place);
+  }
+
+  private static CalculatedLimit byCase(TimeLimitShape shape, Optional<LocalDate> set) {
+    String says = ((TimeLimitShape.SetByCase) shape).says();
+    String now = set.map(day -> "Set for " + LondonTime.format(day) + ". ").orElse("");
+    return new CalculatedLimit(Optional.empty(), Optional.empty(), now + says, 0);
+  }
+
+  private CalculatedLimit notStarted(String what, DeadlineAnchor anchor) {
+    boolean partly =
+        anchors instanceof AnchorResolver anchorResolver && anchorResolver.hasPartialDate(anchor);
+    String says =
+        what
+            + (partly
+                ? ". Of that only the month or the year is known. The clock starts when the day is"
+                    + " recorded."
+                : ". The clock starts when that is recorded.");
+    return new CalculatedLimit(Optional.empty(), Optional.empty(), says, 0);
+  }
+
+  private static String words(DeadlineCalculation reckoning, DeadlineAnchor anchor) {
+    return reckoning.words() + ". Counted from: " + anchor.name() + ".";
+  }
+}

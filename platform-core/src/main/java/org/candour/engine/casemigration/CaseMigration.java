@@ -1,0 +1,130 @@
+package org.candour.engine.casemigration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.CaseOpened;
+import org.candour.domain.journal.JournalEvent.GoesByVersion;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * A proposed migration of a case to another framework version. Past entries are not validated
+ * again. Open work is recalculated under the new version, with rules, reviews and steps matched by
+ * id.
+ *
+ * @param now the case's current assessment
+ * @param to the target version
+ */
+public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
+
+  /** Returns the event that records the migration. */
+  public GoesByVersion entry() {
+    return new GoesByVersion(to.version(), ids(open()));
+  }
+
+  private static Set<String> ids(Stream<ReviewStatus> reviews) {
+    Set<String> ids = new TreeSet<>();
+    reviews.forEach(review -> ids.add(review.review()));
+    return ids;
+  }
+
+  /** Returns the reviews with outstanding steps. Finished reviews stay on their version. */
+  private Stream<ReviewStatus> open() {
+    return now.reviews().stream().filter(CaseMigration::isOpen);
+  }
+
+  private static boolean isOpen(ReviewStatus review) {
+    return review.steps().stream().anyMatch(step -> !step.isDone());
+  }
+
+  /** Returns the reasons that block the migration, regardless of the caller. */
+  public List<Reason> blockingReasons() {
+    if (now.mistake().isPresent()) {
+      return List.of(now.mistake().get().reason());
+    }
+    if (isOver()) {
+      return List.of(
+          Reason.integrity("version", "Nothing is left to be done in this case.")
+              .withRemedy("It stays on the version that it ended by."));
+    }
+    if (isOnTargetVersion()) {
+      return List.of(
+          Reason.integrity("version", "This case goes by version " + to.version() + " already."));
+    }
+    List<Reason> against = new ArrayList<>();
+    open()
+        .filter(review -> review.version() > to.version())
+        .map(this::downgradeReason)
+        .forEach(against::add);
+    PendingDecisions underway = new PendingDecisions(caseFile, now);
+    Stream.concat(open(), now.itself().stream())
+        .forEach(review -> against.addAll(underway.in(review)));
+    open().forEach(review -> against.addAll(new VersionCompatibilityCheck(to, review).all()));
+    return List.copyOf(against);
+  }
+
+  /**
+   * Returns whether there is nothing to migrate, because the case already uses the version or has
+   * ended.
+   */
+  public boolean isUnnecessary() {
+    return now.mistake().isPresent() || isOver() || isOnTargetVersion();
+  }
+
+  private boolean isOver() {
+    return open().findAny().isEmpty() && now.itself().filter(CaseMigration::isOpen).isEmpty();
+  }
+
+  /** Returns whether all open work already uses the target version. */
+  private boolean isOnTargetVersion() {
+    return open().allMatch(review -> review.version() == to.version())
+        && (caseVersion() == to.version() || (now.itself().isEmpty() && to.ofCase().isEmpty()));
+  }
+
+  /** Returns the version used for the case's own duties, even if it has none. */
+  private int caseVersion() {
+    Optional<Integer> version =
+        KnownEntry.upTo(now.knownAt(), caseFile.journal()).stream()
+            .filter(KnownEntry::isActive)
+            .flatMap(known -> version(known.entry()).stream())
+            .reduce((first, later) -> later);
+    return version.orElse(0);
+  }
+
+  private static Optional<Integer> version(JournalEntry entry) {
+    if (entry.what() instanceof GoesByVersion version) {
+      return Optional.of(version.version());
+    }
+    return entry.what() instanceof CaseOpened
+        ? Optional.of(entry.stamp().framework())
+        : Optional.empty();
+  }
+
+  private Reason downgradeReason(ReviewStatus review) {
+    return Reason.integrity(
+            "version",
+            "“"
+                + review.type().name()
+                + "” goes by version "
+                + review.version()
+                + ", which is newer than version "
+                + to.version()
+                + ".")
+        .withRemedy("A case never goes back to an earlier version. Choose a later one.");
+  }
+
+  /** Returns whether a step is complete, so that its outcome is carried over. */
+  static boolean isTaken(StepStatus standing) {
+    return standing.state() == StepStatus.State.MET && standing.outcome().isPresent();
+  }
+}

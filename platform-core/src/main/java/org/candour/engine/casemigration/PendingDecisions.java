@@ -1,0 +1,99 @@
+package org.candour.engine.casemigration;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.SupersededEntryCheck;
+
+/**
+ * Finds decisions in progress, which block a migration: a decision must finish under the version it
+ * started under. One that has not started can move to any version.
+ */
+record PendingDecisions(CaseFile caseFile, Assessment now) {
+
+  List<Reason> in(ReviewStatus review) {
+    return Stream.concat(
+            review.steps().stream().flatMap(step -> of(review, step).stream()),
+            awaitingConfirmation(review))
+        .toList();
+  }
+
+  private Optional<Reason> of(ReviewStatus review, StepStatus standing) {
+    Step step = standing.step();
+    if (standing.state() == State.WITH_LADDER) {
+      return Optional.of(
+          reason("Those who decide on “" + step.name() + "” disagree.")
+              .withRemedy("Settle that first."));
+    }
+    if (standing.state() == State.RETURNED && step instanceof Step.Decision) {
+      return Optional.of(
+          reason("“" + step.name() + "” was sent back, and has not been decided anew.")
+              .withRemedy("Decide it first."));
+    }
+    if (step instanceof Step.Endorsement endorsement
+        && standing.state() == State.OPEN
+        && isBinding(step)) {
+      String decision = review.type().step(endorsement.of()).map(Step::name).orElse("The decision");
+      return Optional.of(
+          reason("“" + decision + "” waits for an answer: “" + step.name() + "”.")
+              .withRemedy("Record the answer first."));
+    }
+    return meetingStarted(standing);
+  }
+
+  /** An endorsement whose rule only triggers a reminder does not block migration. */
+  private static boolean isBinding(Step step) {
+    return step.rule().level().compareTo(Enforcement.REFUSE_UNLESS_REASON) <= 0;
+  }
+
+  /** A meeting that has started decides under the version it started under. */
+  private Optional<Reason> meetingStarted(StepStatus standing) {
+    return standing
+        .planned()
+        .filter(on -> !standing.isDone() && !(standing.step() instanceof Step.Obligation))
+        .filter(on -> !on.start().isAfter(now.about()))
+        .map(
+            on ->
+                reason(
+                        "“"
+                            + standing.step().name()
+                            + "” was to be decided on "
+                            + on.words()
+                            + ", and nothing is recorded of it.")
+                    .withRemedy("Record what was decided, or set another day."));
+  }
+
+  /** Finds decisions recorded by a member that the chair or business unit has yet to confirm. */
+  private Stream<Reason> awaitingConfirmation(ReviewStatus review) {
+    List<KnownEntry> known = KnownEntry.upTo(now.knownAt(), caseFile.journal());
+    SupersededEntryCheck since = new SupersededEntryCheck(known);
+    return known.stream()
+        .filter(
+            entry ->
+                entry.awaitsConfirmation()
+                    && entry.what().basedOnSitting().isPresent()
+                    && !since.isSuperseded(entry))
+        .flatMap(entry -> ReviewStepKey.from(entry.what()).stream())
+        .filter(of -> of.review().equals(review.review()))
+        .flatMap(of -> review.type().step(of.step()).stream())
+        .distinct()
+        .map(
+            step ->
+                reason("What is recorded of “" + step.name() + "” waits to be confirmed.")
+                    .withRemedy("Confirm it first, or record what was decided."));
+  }
+
+  private static Reason reason(String says) {
+    return Reason.integrity("version", says);
+  }
+}

@@ -1,0 +1,42 @@
+package org.candour.engine.casemigration;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.GoesByVersion;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.CaseFile;
+
+/**
+ * Provides a case as it was before later migrations, so that a report of an earlier event is
+ * validated against the version used at that time.
+ */
+public final class PreMigrationView {
+  private static final Verdict NOT_YET = new Verdict(false, List.of(), Map.of());
+
+  private PreMigrationView() {}
+
+  /** Returns the case with the migrations after the given time made ineffective. */
+  public static CaseFile of(CaseFile caseFile, EventTime happened) {
+    return caseFile.journal().stream().anyMatch(entry -> isLater(entry, happened))
+        ? caseFile.withJournal(
+            caseFile.journal().stream()
+                .map(entry -> isLater(entry, happened) ? ineffective(entry) : entry)
+                .toList())
+        : caseFile;
+  }
+
+  private static boolean isLater(JournalEntry entry, EventTime happened) {
+    return entry.what() instanceof GoesByVersion
+        && entry.stamp().happened().start().isAfter(happened.start());
+  }
+
+  /**
+   * The entry is made ineffective rather than removed, so that sequence numbers still match
+   * positions.
+   */
+  private static JournalEntry ineffective(JournalEntry entry) {
+    return new JournalEntry(entry.subject(), entry.place(), entry.stamp(), entry.what(), NOT_YET);
+  }
+}

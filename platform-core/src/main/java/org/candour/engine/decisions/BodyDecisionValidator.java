@@ -1,0 +1,211 @@
+package org.candour.engine.decisions;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.quorum.QuorumVerdict;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Poll;
+import org.candour.domain.quorum.vote.VoteVerdict;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.validation.ValidationResult;
+
+/**
+ * Validates a body's decision against its meeting, chair, quorum and voting rule. A body settles or
+ * escalates a disagreement in the same way.
+ *
+ * @param day the date of the decision
+ * @param at the escalation position of the disagreement being settled or escalated; empty for an
+ *     ordinary decision
+ */
+public record BodyDecisionValidator(
+    Framework framework,
+    Facts facts,
+    LocalDate day,
+    Step step,
+    Owner.OfBody body,
+    Optional<EscalationPosition> at,
+    ValidationResult judgement) {
+
+  public void validate(Optional<Sitting> sitting) {
+    if (sitting.isEmpty()) {
+      judgement.addViolation(
+          Reason.of(
+                  strictRule(),
+                  "meeting",
+                  at.isEmpty()
+                      ? "“" + step.name() + "” is decided by " + body.name() + " at a meeting."
+                      : disagreement() + " is settled at a meeting of " + body.name() + ".")
+              .withRemedy(
+                  at.isEmpty()
+                      ? "Record the decision on the item of a meeting of " + body.name() + "."
+                      : "Put it on the agenda of a meeting of "
+                          + body.name()
+                          + ", and record there how it was settled."));
+    } else {
+      validateSitting(sitting.get(), true);
+    }
+  }
+
+  /** Validates that the body may escalate an unsettled disagreement at this meeting. */
+  public void validateEscalation(Sitting sitting) {
+    validateSitting(sitting, false);
+  }
+
+  /**
+   * Validates the meeting.
+   *
+   * @param mustCarry whether the body's vote must carry
+   */
+  private void validateSitting(Sitting sitting, boolean mustCarry) {
+    if (!sitting.body().equals(body.body())) {
+      judgement.addViolation(otherMeeting());
+    }
+    Constitution constitution = framework.bodies().get(body.body());
+    if (constitution != null) {
+      chair(constitution, sitting);
+      judgement.addViolation(kindNotKnown());
+      quorum(constitution.on(business()), sitting);
+      agreement(constitution.on(business()), sitting, mustCarry);
+    }
+  }
+
+  private Optional<Step.Decision> decision() {
+    return step instanceof Step.Decision decision ? Optional.of(decision) : Optional.empty();
+  }
+
+  private Optional<String> business() {
+    return decision().flatMap(decision -> decision.businessIn(facts));
+  }
+
+  /** Quorum and voting depend on the kind of business, so it must be known. */
+  private Optional<Reason> kindNotKnown() {
+    return decision()
+        .flatMap(decision -> decision.whyBusinessUnknown(facts))
+        .map(
+            why ->
+                Reason.of(
+                        strictRule(),
+                        "meeting",
+                        "It cannot be told yet by which quorum and votes “"
+                            + step.name()
+                            + "” is decided, because "
+                            + why
+                            + ".")
+                    .withRemedy("Record what is known about it in the facts of the case."));
+  }
+
+  private Reason otherMeeting() {
+    return Reason.of(
+            strictRule(),
+            "meeting",
+            "This meeting is not one of "
+                + body.name()
+                + (at.isEmpty()
+                    ? ", which decides “" + step.name() + "”."
+                    : ", which has " + Sentence.uncapitalise(disagreement()) + "."))
+        .withRemedy("Put it on the agenda of a meeting of " + body.name() + ".");
+  }
+
+  private String disagreement() {
+    return "The disagreement on “" + step.name() + "”";
+  }
+
+  /** A body acts only at its meetings, whatever the enforcement level of the step's rule. */
+  private Rule strictRule() {
+    return at.map(escalationPosition -> escalationPosition.ladder().rule())
+        .orElse(step.rule())
+        .at(Enforcement.REFUSE);
+  }
+
+  private void chair(Constitution constitution, Sitting sitting) {
+    ChairRules chair = ChairRules.of(constitution, sitting, facts, day, framework.register());
+    judgement.addViolation(chair.against(sitting));
+    chair.chosen(sitting).ifPresent(says -> judgement.note(constitution.chairRule(), says));
+  }
+
+  private void quorum(Constitution constitution, Sitting sitting) {
+    QuorumRules.QuorumResult judged = new QuorumRules(constitution).evaluate(sitting, facts);
+    if (judged.verdict().state() == QuorumVerdict.State.NOT_QUORATE) {
+      judgement.addViolation(judged.reason());
+    } else {
+      judgement.note(constitution.quorumRule(), judged.verdict().says());
+    }
+  }
+
+  private void agreement(Constitution constitution, Sitting sitting, boolean mustCarry) {
+    VoteVerdict verdict =
+        constitution
+            .voting()
+            .evaluate(
+                new Poll(
+                    constitution.body().seatsFor(facts),
+                    sitting.present(),
+                    sitting.votes(),
+                    sitting.chair(),
+                    business(),
+                    facts));
+    verdict
+        .refused()
+        .forEach(r -> judgement.addViolation(constitution.votingRule().map(r::withRule).orElse(r)));
+    if (!mustCarry) {
+      return;
+    }
+    if (verdict.state() == VoteVerdict.State.DISAGREEMENT) {
+      judgement.addViolation(noAgreement(constitution, verdict));
+    } else if (verdict.state() == VoteVerdict.State.NOT_CARRIED) {
+      judgement.addViolation(unsettled(constitution.votingRule(), verdict.says(), remedy(verdict)));
+    } else {
+      judgement.note(constitution.votingRule(), verdict.says());
+    }
+  }
+
+  private Reason noAgreement(Constitution constitution, VoteVerdict verdict) {
+    Optional<EscalationPath> ladder =
+        decision().flatMap(Step.Decision::ladder).map(framework.ladders()::get);
+    return unsettled(
+        ladder.map(EscalationPath::rule).or(constitution::votingRule),
+        verdict.says(),
+        at.map(this::escalationRemedy)
+            .orElse(
+                ladder.isPresent()
+                    ? "Record the disagreement: it goes up instead of being voted down."
+                    : "Where a disagreement goes is not set by this framework. Record the decision"
+                        + " once all agree."));
+  }
+
+  private String escalationRemedy(EscalationPosition escalationPosition) {
+    return escalationPosition.next(facts).isPresent()
+        ? "Record that there is no agreement: it goes up to the next instead of being voted down."
+        : body.name() + " is the last to settle it. Record it once all agree.";
+  }
+
+  private static String remedy(VoteVerdict verdict) {
+    List<String> open = verdict.notVoted();
+    if (open.isEmpty() && verdict.cast().isEmpty()) {
+      return "Nobody with a vote is recorded as present. Record who is there first.";
+    }
+    if (verdict.cast().stream().anyMatch(c -> c.ballot() == Ballot.ABSTAIN) && open.isEmpty()) {
+      return "Record the option that was carried, or the disagreement if those who abstain do not"
+          + " agree.";
+    }
+    return open.isEmpty()
+        ? "This option was not carried. Record the option that was, or put it to the vote again."
+        : "Record a vote for everybody who may vote.";
+  }
+
+  private static Reason unsettled(Optional<Rule> rule, String says, String remedy) {
+    return new Reason(Reason.Kind.RULE, says, Optional.of(remedy), rule, Optional.of("votes"));
+  }
+}

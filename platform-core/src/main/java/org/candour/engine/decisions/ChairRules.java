@@ -1,0 +1,135 @@
+package org.candour.engine.decisions;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Chair;
+import org.candour.domain.body.Register;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+
+/**
+ * Who may chair one body for one case, with the underlying rule. If the framework does not set a
+ * chair, nothing is checked.
+ */
+public record ChairRules(Constitution constitution, Chair chair) {
+
+  /** Resolves the chair for a case with these facts, on this day. */
+  public static ChairRules of(
+      Constitution constitution, Sitting sitting, Facts facts, LocalDate day, Register register) {
+    Body body = constitution.body();
+    return new ChairRules(constitution, body.chair().chair(facts, day, register, sitting.aside()));
+  }
+
+  public boolean isSet() {
+    return chair.state() != Chair.State.NOT_SET;
+  }
+
+  /** Returns the participants in this item who may chair it. */
+  public List<PersonId> eligibleChairs(Sitting sitting) {
+    return sitting.present().stream()
+        .filter(attendee -> mayChair(attendee, sitting))
+        .map(Attendee::person)
+        .distinct()
+        .toList();
+  }
+
+  private boolean mayChair(Attendee attendee, Sitting sitting) {
+    return chair.allows(attendee, sitting.present())
+        || chair.mayBeChosen(attendee, sitting.present());
+  }
+
+  /** Describes who chairs, adding that the members must choose if no eligible chair is present. */
+  public String says(Sitting sitting) {
+    return chair.leavesChoice(sitting.present()) && !sitting.present().isEmpty()
+        ? chair.says() + " Nobody who may is taking part, so those with a seat choose one of them."
+        : chair.says();
+  }
+
+  /**
+   * Returns the note for the audit trail when the members chose a chair, identified by post or seat
+   * and never by name. Empty if the designated chair presided.
+   */
+  public Optional<String> chosen(Sitting sitting) {
+    return sitting.chairing().stream()
+        .filter(attendee -> chair.mayBeChosen(attendee, sitting.present()))
+        .findFirst()
+        .map(attendee -> chosen(attendee, chair.standsAside(sitting.aside())));
+  }
+
+  private String chosen(Attendee attendee, boolean aside) {
+    return (aside ? "The chair had an interest in this item. The " : "The chair was away. The ")
+        + constitution.body().name()
+        + " chose "
+        + describeAttendee(attendee)
+        + (aside ? " to chair it." : " to chair this meeting.");
+  }
+
+  private static String describeAttendee(Attendee attendee) {
+    return attendee.shownAs().startsWith("A ")
+        ? Sentence.uncapitalise(attendee.shownAs())
+        : "the " + attendee.shownAs();
+  }
+
+  /**
+   * Returns the reason, if any, why the item cannot be decided under the current chair. A declared
+   * interest disqualifies them.
+   */
+  public Optional<Reason> against(Sitting sitting) {
+    if (!isSet()) {
+      return Optional.empty();
+    }
+    List<Attendee> chairing = sitting.chairing();
+    if (chairing.isEmpty()) {
+      return Optional.of(noChair(sitting.chair().isPresent()));
+    }
+    if (chosen(sitting).isEmpty() && chairing.stream().anyMatch(chair::mayStay)) {
+      return Optional.of(termExpired());
+    }
+    return chairing.stream().anyMatch(attendee -> mayChair(attendee, sitting))
+        ? Optional.empty()
+        : chair
+            .refusal(chairing.get(0))
+            .map(says -> reason(says, "Record who is in the chair now."));
+  }
+
+  private Reason noChair(boolean aside) {
+    return aside
+        ? reason(
+            "Whoever is in the chair has an interest in this item, so they do not chair it. "
+                + chair.says(),
+            "Record who chairs this item in their place.")
+        : reason(
+            "Nobody is recorded as chairing this meeting. " + chair.says(),
+            "Record who is in the chair.");
+  }
+
+  /** If a term only normally ends, its holder may stay on when a reason is given. */
+  private Reason termExpired() {
+    Reason reason =
+        reason(
+            "The turn of whoever is in the chair is over. " + chair.says(),
+            "Record who is in the chair now.");
+    return constitution
+        .chairRule()
+        .filter(rule -> rule.level() == Enforcement.REFUSE)
+        .map(rule -> reason.withRule(rule.at(Enforcement.REFUSE_UNLESS_REASON)))
+        .orElse(reason);
+  }
+
+  private Reason reason(String says, String remedy) {
+    return new Reason(
+        Reason.Kind.RULE,
+        constitution.body().name() + ": " + says,
+        Optional.of(remedy),
+        constitution.chairRule(),
+        Optional.of("chair"));
+  }
+}

@@ -1,0 +1,25 @@
+package org.candour.engine.decisions;
+
+import java.util.List;
+import org.candour.domain.journal.JournalEvent.AttendanceCorrected;
+import org.candour.domain.journal.Sitting;
+import org.candour.engine.validation.KnownEntry;
+
+/** Applies later attendance corrections to the meeting that an entry relies on. */
+public final class CorrectedSitting {
+  private CorrectedSitting() {}
+
+  /** Returns the corrected sitting, with the votes as originally cast. */
+  public static Sitting of(KnownEntry entry, Sitting original, List<KnownEntry> known) {
+    return known.stream()
+        .filter(k -> k.place() > entry.place() && k.isActive())
+        .map(KnownEntry::what)
+        .filter(AttendanceCorrected.class::isInstance)
+        .map(AttendanceCorrected.class::cast)
+        .filter(a -> original.isOf(a.body(), a.meeting(), a.item()))
+        .map(AttendanceCorrected::sitting)
+        .reduce((a, b) -> b)
+        .map(s -> s.voting(original.votes()))
+        .orElse(original);
+  }
+}

@@ -1,0 +1,45 @@
+package org.candour.engine.decisions;
+
+import java.util.Optional;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.quorum.QuorumVerdict;
+import org.candour.domain.quorum.SeatOccupancy;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+
+/**
+ * Evaluates one body's quorum under its rule. Nothing can be decided with no members present,
+ * whatever the quorum or the rule's enforcement level.
+ */
+public record QuorumRules(Constitution constitution) {
+
+  /** The quorum verdict, with the refusal to use if the meeting is inquorate. */
+  public record QuorumResult(QuorumVerdict verdict, Reason reason) {}
+
+  /** Evaluates the quorum. Which seats apply depends on the case's facts. */
+  public QuorumResult evaluate(Sitting sitting, Facts facts) {
+    SeatOccupancy filled = SeatOccupancy.of(constitution.body().seatsFor(facts), sitting.filled());
+    QuorumVerdict quorum = constitution.quorum().evaluate(sitting.present(), filled);
+    boolean nobody = noMemberPresent(sitting);
+    QuorumVerdict verdict = nobody ? quorum.withNoMembersPresent() : quorum;
+    Reason reason =
+        new Reason(
+            Reason.Kind.RULE,
+            constitution.body().name() + ": " + verdict.says(),
+            Optional.of(
+                nobody
+                    ? "Record who was there, or name a time at which somebody was."
+                    : "Decide once the meeting is quorate."),
+            constitution.quorumRule().map(rule -> nobody ? rule.at(Enforcement.REFUSE) : rule),
+            Optional.of("attendance"));
+    return new QuorumResult(verdict, reason);
+  }
+
+  private boolean noMemberPresent(Sitting sitting) {
+    boolean seats = !constitution.body().seats().isEmpty();
+    return sitting.present().stream()
+        .noneMatch(attendee -> !seats || (attendee.as().seated() && attendee.seat().isPresent()));
+  }
+}

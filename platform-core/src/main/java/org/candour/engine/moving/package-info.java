@@ -1,5 +1,0 @@
-/** Migration of a case to another framework version, and the conditions that block it. */
-@NullMarked
-package org.candour.engine.moving;
-
-import org.jspecify.annotations.NullMarked;

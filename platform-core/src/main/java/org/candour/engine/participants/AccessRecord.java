@@ -1,0 +1,141 @@
+package org.candour.engine.participants;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.AccessAsked;
+import org.candour.domain.journal.JournalEvent.AccessEnded;
+import org.candour.domain.journal.JournalEvent.AccessGiven;
+import org.candour.domain.journal.JournalEvent.AccessRefused;
+import org.candour.domain.journal.JournalEvent.ConflictDeclared;
+import org.candour.domain.journal.JournalEvent.ConflictEnded;
+import org.candour.domain.journal.JournalEvent.DeclarationsMade;
+import org.candour.domain.journal.JournalEvent.TakesPart;
+import org.candour.domain.journal.JournalEvent.TakesPartNoLonger;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * The access data in a case's journal, beyond what follows from posts, seats and agencies. Expiry
+ * is not recorded: a grant simply ends after its last day.
+ *
+ * @param excluded the people with a conflict of interest, and since when
+ * @param waiting the pending access requests, by person
+ * @param given the last day (inclusive) of each person's granted access
+ * @param declared the ids of the framework declarations that each person has made
+ * @param parts the representatives of each agency, by agency id
+ */
+public record AccessRecord(
+    Map<PersonId, EventTime> excluded,
+    Map<PersonId, PendingRequest> waiting,
+    Map<PersonId, LocalDate> given,
+    Map<PersonId, Set<String>> declared,
+    Map<String, Representatives> parts) {
+
+  /**
+   * One agency's representatives in the case.
+   *
+   * @param contact the person who names the others; empty if none is set
+   * @param people all representatives, including the contact
+   */
+  public record Representatives(Optional<PersonId> contact, Set<PersonId> people) {
+    static final Representatives NOBODY = new Representatives(Optional.empty(), Set.of());
+
+    public Representatives {
+      people = Set.copyOf(people);
+    }
+
+    private Representatives with(PersonId person, boolean asContact) {
+      Set<PersonId> all = new HashSet<>(people);
+      all.add(person);
+      return new Representatives(asContact ? Optional.of(person) : contact, all);
+    }
+
+    private Representatives without(PersonId person) {
+      Set<PersonId> left = new HashSet<>(people);
+      left.remove(person);
+      return new Representatives(contact.filter(personId -> !personId.equals(person)), left);
+    }
+  }
+
+  /** A pending access request. */
+  public record PendingRequest(PersonId person, EventTime asked, Optional<String> reason) {}
+
+  /** The answer key that holds the reason in access events. */
+  public static final String REASON = "reason";
+
+  public static AccessRecord of(List<JournalEntry> journal) {
+    AccessRecord read =
+        new AccessRecord(
+            new LinkedHashMap<>(),
+            new LinkedHashMap<>(),
+            new LinkedHashMap<>(),
+            new LinkedHashMap<>(),
+            new LinkedHashMap<>());
+    for (KnownEntry known : new ArrayList<>(KnownEntry.upTo(Instant.MAX, journal))) {
+      if (known.isActive()) {
+        read.read(known);
+      }
+    }
+    return read;
+  }
+
+  private void read(KnownEntry known) {
+    JournalEvent event = known.what();
+    if (event instanceof ConflictDeclared conflictDeclared) {
+      excluded.put(conflictDeclared.person(), known.happened());
+    } else if (event instanceof ConflictEnded conflictEnded) {
+      excluded.remove(conflictEnded.person());
+    } else if (event instanceof DeclarationsMade declarationsMade) {
+      declared
+          .computeIfAbsent(declarationsMade.person(), person -> new HashSet<>())
+          .addAll(declarationsMade.declarations());
+    } else if (event instanceof AccessAsked accessAsked) {
+      waiting.put(
+          accessAsked.person(),
+          new PendingRequest(accessAsked.person(), known.happened(), reason(accessAsked)));
+    } else if (event instanceof AccessGiven accessGiven) {
+      waiting.remove(accessGiven.person());
+      given.put(accessGiven.person(), accessGiven.until());
+    } else if (event instanceof AccessRefused accessRefused) {
+      waiting.remove(accessRefused.person());
+    } else if (event instanceof AccessEnded accessEnded) {
+      given.remove(accessEnded.person());
+    } else if (event instanceof TakesPart takesPart) {
+      parts.put(
+          takesPart.agency(),
+          representativesOf(takesPart.agency()).with(takesPart.person(), takesPart.contact()));
+    } else if (event instanceof TakesPartNoLonger takesPartNoLonger) {
+      parts.put(
+          takesPartNoLonger.agency(),
+          representativesOf(takesPartNoLonger.agency()).without(takesPartNoLonger.person()));
+    }
+  }
+
+  /** Returns an agency's representatives. */
+  public Representatives representativesOf(String agency) {
+    return parts.getOrDefault(agency, Representatives.NOBODY);
+  }
+
+  private static Optional<String> reason(AccessAsked accessAsked) {
+    Value value = accessAsked.answers().get(REASON);
+    return value != null && value.open() instanceof Value.Text text
+        ? Optional.of(text.text())
+        : Optional.empty();
+  }
+
+  /** Returns whether a person's granted access covers the day. */
+  public boolean hasGrantOn(PersonId person, LocalDate day) {
+    return Optional.ofNullable(given.get(person)).filter(until -> !day.isAfter(until)).isPresent();
+  }
+}

@@ -1,0 +1,45 @@
+package org.candour.engine.participants;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.Post;
+import org.candour.domain.body.Register;
+import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Determines who represents an agency in a case until a contact is set: the holders of the post
+ * that every agency must fill; failing that, its members of the body that decides the review;
+ * failing that, everyone with a role at the agency.
+ */
+public record AgencyStandIns(Authority authority) {
+
+  /** Returns the holders of the policy's contact post at this agency. */
+  public Set<PersonId> contacts(String agency) {
+    return authority.framework().stream()
+        .flatMap(framework -> framework.posts().values().stream())
+        .filter(Post::inEvery)
+        .flatMap(post -> authority.held().to(new HoldsPost(post.id()), authority.day()).stream())
+        .filter(held -> held.agency().equals(agency))
+        .map(Appointment::person)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /**
+   * Returns whether the agency has its own members on a body. Business unit staff and scrutineers
+   * represent no agency.
+   */
+  public boolean hasMembersOn(String agency, Body body, Register register) {
+    SeatResolver seating = new SeatResolver(register, body, authority.held());
+    return body.seats().stream()
+        .flatMap(seat -> seating.holders(seat, authority.day()))
+        .anyMatch(
+            held ->
+                held.agency().equals(agency)
+                    && authority.partnershipWidePost(held.person()).isEmpty());
+  }
+}

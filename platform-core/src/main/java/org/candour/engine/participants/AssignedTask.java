@@ -1,0 +1,93 @@
+package org.candour.engine.participants;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.Authority;
+
+/** An action in a case that a person may take, through a role they hold or as the business unit. */
+public record AssignedTask(String review, String step, Offer.Act act) {
+  /** Returns every action available in a case. */
+  public static Set<AssignedTask> all(Assessment now) {
+    return now.all().stream()
+        .flatMap(review -> review.offers().stream().map(offer -> of(review, offer)))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private static AssignedTask of(ReviewStatus review, Offer offer) {
+    return new AssignedTask(review.review(), offer.step(), offer.act());
+  }
+
+  /** Returns the available actions that this person may take. */
+  public static Set<AssignedTask> of(PersonId person, CaseFile caseFile, Assessment now) {
+    Authority authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
+    return authority.isBusinessUnit(person)
+        ? all(now)
+        : now.all().stream()
+            .flatMap(
+                review ->
+                    review.offers().stream()
+                        .filter(offer -> may(person, review, offer, authority, caseFile, now))
+                        .map(offer -> of(review, offer)))
+            .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private static boolean may(
+      PersonId person,
+      ReviewStatus review,
+      Offer offer,
+      Authority authority,
+      CaseFile caseFile,
+      Assessment now) {
+    return caseFile
+        .frameworks()
+        .version(review.version())
+        .map(version -> authority.seats(version, now.facts()))
+        .flatMap(
+            seats ->
+                review
+                    .step(offer.step())
+                    .map(
+                        step ->
+                            permittedOwners(step, offer.act(), now)
+                                .anyMatch(
+                                    owner ->
+                                        owner instanceof Owner.ByAgency
+                                            ? owes(step, person, authority)
+                                            : owner.isHeldBy(person, authority.day(), seats))))
+        .orElse(false);
+  }
+
+  /** Returns who may take the action, apart from the business unit. */
+  private static Stream<Owner> permittedOwners(StepStatus step, Offer.Act act, Assessment now) {
+    Stream<Owner> taker = step.takenBy(now.facts()).stream();
+    return switch (act) {
+      case DO, ENDORSE, PLAN_DAY, RAISE_DISAGREEMENT -> Stream.of(step.step().owner());
+      case DECIDE, SETTLE_DISAGREEMENT, PLAN_MEETING -> taker;
+      case ESCALATE_DISAGREEMENT -> Stream.concat(taker, Stream.of(step.step().owner()));
+      case EXTEND ->
+          step.step().limits().stream()
+              .flatMap(limit -> limit.extension().stream())
+              .flatMap(TimeLimit.Extension::chain)
+              .flatMap(extension -> extension.by().stream());
+    };
+  }
+
+  /** Returns whether one of the person's agencies has yet to answer. */
+  private static boolean owes(StepStatus step, PersonId person, Authority authority) {
+    Set<String> agencies = authority.held().agenciesOf(person, authority.day());
+    return !authority.isScrutineer(person)
+        && step.due().stream()
+            .filter(StepDeadline::isOpen)
+            .anyMatch(due -> agencies.contains(due.owes().replaceFirst("^agency:", "")));
+  }
+}

@@ -1,0 +1,263 @@
+package org.candour.engine.participants;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.AgenciesNamed;
+import org.candour.domain.journal.JournalEvent.SittingPlanned;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Finds the participants in a case: the owners of every step that is or has been active, meaning
+ * open, completed, dated, sent back or escalated. A step that is only waiting on a branch that may
+ * never be taken involves no one yet.
+ */
+public record CaseParticipants(CaseFile caseFile, Assessment whole) {
+
+  /**
+   * One participant and one reason for their involvement.
+   *
+   * @param why a phrase to follow their name, such as a step name or "referred the case"
+   * @param by the kind of involvement
+   * @param review the review it belongs to, or the case itself
+   * @param framework the version that the review uses
+   */
+  public record Involvement(
+      Owner owner, String why, InvolvementKind by, ReviewStatus review, Framework framework) {
+    /** Returns the reason as a phrase to follow the name of an agency or body. */
+    public String says() {
+      return by == InvolvementKind.STEP
+              || by == InvolvementKind.REVIEWING
+              || by == InvolvementKind.MORE_TIME
+          ? "has " + why
+          : why;
+    }
+
+    /** Whether it makes its owner a full reader of the review. */
+    public boolean readsReview() {
+      return (by == InvolvementKind.REVIEWING || by == InvolvementKind.AGENDA)
+          && !review.type().isOfCase();
+    }
+
+    /** Returns the reason preceded by an agency's name. */
+    public String saysOf(String agency) {
+      return framework.register().agencyName(agency) + " " + says();
+    }
+  }
+
+  /** The kind of involvement. */
+  public enum InvolvementKind {
+    REFERRAL,
+    /** Named as an involved agency. */
+    NAME,
+    AGENDA,
+    /** A task that needs only part of the review, or one that is not ready for its owner yet. */
+    STEP,
+    /** Deciding, endorsing, hearing an escalation of or writing the review. */
+    REVIEWING,
+    /**
+     * The right to grant an extension. A chair holds it personally, so it does not involve the
+     * body.
+     */
+    MORE_TIME
+  }
+
+  public Stream<Involvement> all() {
+    return whole.all().stream()
+        .flatMap(
+            review ->
+                caseFile
+                    .frameworks()
+                    .version(review.version())
+                    .map(framework -> of(review, framework))
+                    .orElse(Stream.empty()));
+  }
+
+  /** Returns the participating agencies, each with all its reasons. */
+  public Map<String, List<Involvement>> agencies() {
+    return all()
+        .filter(concern -> concern.owner() instanceof Owner.OfAgency)
+        .collect(
+            Collectors.groupingBy(
+                concern -> ((Owner.OfAgency) concern.owner()).agency(),
+                TreeMap::new,
+                Collectors.toList()));
+  }
+
+  private Stream<Involvement> of(ReviewStatus review, Framework framework) {
+    Stream<Involvement> referred =
+        Stream.of(review.agency())
+            .filter(framework.agencies()::containsKey)
+            .map(a -> agency(a, "referred the case", InvolvementKind.REFERRAL, review, framework));
+    Stream<Involvement> named =
+        record(review, AgenciesNamed.class)
+            .flatMap(agenciesNamed -> agenciesNamed.agencies().stream().sorted())
+            .map(
+                a -> agency(a, "is involved in the case", InvolvementKind.NAME, review, framework));
+    Stream<Involvement> sits =
+        record(review, SittingPlanned.class)
+            .map(sittingPlanned -> new Owner.OfBody(sittingPlanned.body(), sittingPlanned.body()))
+            .map(
+                ofBody ->
+                    new Involvement(
+                        ofBody,
+                        "has the case on an agenda",
+                        InvolvementKind.AGENDA,
+                        review,
+                        framework));
+    return Stream.of(referred, named, sits, owners(review, framework)).flatMap(Function.identity());
+  }
+
+  private static Involvement agency(
+      String agency, String why, InvolvementKind by, ReviewStatus review, Framework framework) {
+    Owner owner = new Owner.OfAgency(agency, framework.register().agencyName(agency));
+    return new Involvement(owner, why, by, review, framework);
+  }
+
+  private <H extends JournalEvent> Stream<H> record(ReviewStatus review, Class<H> kind) {
+    return entries(review).filter(kind::isInstance).map(kind::cast);
+  }
+
+  private Stream<JournalEvent> entries(ReviewStatus review) {
+    return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
+        .filter(KnownEntry::isActive)
+        .map(KnownEntry::what)
+        .filter(event -> ReviewJournalIndex.reviewOf(event).equals(Optional.of(review.review())));
+  }
+
+  /** Returns the participants by step ownership, extension rights and escalation. */
+  private Stream<Involvement> owners(ReviewStatus review, Framework framework) {
+    Set<String> taken =
+        entries(review)
+            .flatMap(event -> ReviewStepKey.from(event).stream())
+            .map(ReviewStepKey::step)
+            .collect(Collectors.toSet());
+    return review.steps().stream()
+        .filter(s -> isActive(s) || taken.contains(s.step().id()))
+        .flatMap(standing -> owners(standing, review, framework));
+  }
+
+  /** Whether a step has begun, or already has a deadline. */
+  public static boolean isActive(StepStatus step) {
+    return switch (step.state()) {
+      case OPEN, MET, RETURNED, WITH_LADDER -> true;
+      case WAITS -> step.due().stream().anyMatch(CaseParticipants::dated);
+      case NOT_ASKED -> false;
+    };
+  }
+
+  /** A deadline may be running while the step still awaits another's decision or endorsement. */
+  private static boolean hasReachedOwner(StepStatus step, ReviewStatus review) {
+    return step.state() != StepStatus.State.WAITS
+        || review.steps().stream()
+            .filter(earlier -> !earlier.isDone() && !(earlier.step() instanceof Step.Obligation))
+            .noneMatch(earlier -> review.type().precedes(earlier.step().id(), step.step().id()));
+  }
+
+  private static boolean dated(StepDeadline due) {
+    return due.isOpen() && due.dueBefore().isPresent();
+  }
+
+  private Stream<Involvement> owners(
+      StepStatus standing, ReviewStatus review, Framework framework) {
+    Step step = standing.step();
+    String why = "“" + step.name() + "”";
+    List<Involvement> all = new ArrayList<>();
+    InvolvementKind role =
+        step.needsWholeReview() && hasReachedOwner(standing, review)
+            ? InvolvementKind.REVIEWING
+            : InvolvementKind.STEP;
+    owes(standing, review, framework)
+        .flatMap(by -> expandTags(by, framework))
+        .forEach(by -> all.add(new Involvement(by, why, role, review, framework)));
+    if (!standing.isDone()) {
+      step.limits().stream()
+          .flatMap(limit -> limit.extension().stream())
+          .flatMap(TimeLimit.Extension::chain)
+          .flatMap(extension -> extension.by().stream())
+          .flatMap(by -> expandTags(by, framework))
+          .forEach(
+              by ->
+                  all.add(
+                      new Involvement(
+                          by,
+                          "more time for " + why,
+                          InvolvementKind.MORE_TIME,
+                          review,
+                          framework)));
+    }
+    String disagreement = "a disagreement on " + why;
+    standing.ladder().stream()
+        .flatMap(this::escalationOwners)
+        .flatMap(by -> expandTags(by, framework))
+        .forEach(
+            by ->
+                all.add(
+                    new Involvement(
+                        by, disagreement, InvolvementKind.REVIEWING, review, framework)));
+    return all.stream();
+  }
+
+  /**
+   * If every agency is asked, each participates until it has answered. Those found to be involved
+   * are then named as such.
+   */
+  private static Stream<Owner> owes(StepStatus standing, ReviewStatus review, Framework framework) {
+    return standing.step().owner() instanceof Owner.EveryAgency every
+        ? every.asked(Set.of(), framework.register()).stream()
+            .filter(agency -> !standing.isDone() && !standing.byAgency().containsKey(agency))
+            .filter(agency -> mayBeAsked(agency, standing.step(), review))
+            .map(agency -> new Owner.OfAgency(agency, every.name()))
+        : Stream.of(standing.step().owner());
+  }
+
+  /** If a step is put only to agencies that answered an earlier step, it involves no others. */
+  private static boolean mayBeAsked(String agency, Step step, ReviewStatus review) {
+    return step.guard().answered().isEmpty()
+        || step.guard().answered().stream()
+            .flatMap(how -> review.step(how.step()).stream())
+            .anyMatch(earlier -> earlier.byAgency().containsKey(agency));
+  }
+
+  private static Stream<Owner> expandTags(Owner owner, Framework framework) {
+    return owner instanceof Owner.AgencyTagged agencyTagged
+        ? framework.agencies().values().stream()
+            .filter(a -> a.tags().contains(agencyTagged.tag()))
+            .map(a -> new Owner.OfAgency(a.id(), a.name()))
+        : Stream.of(owner);
+  }
+
+  /** Returns the owners of the current escalation level and of the levels already passed. */
+  private Stream<Owner> escalationOwners(EscalationPosition at) {
+    int reached = at.with(whole.facts()).map(EscalationPath.ReachedLevel::number).orElse(at.from());
+    return Stream.iterate(
+            at.ladder().from(1, whole.facts()),
+            Optional::isPresent,
+            now ->
+                now.flatMap(
+                    reachedLevel -> at.ladder().from(reachedLevel.number() + 1, whole.facts())))
+        .flatMap(Optional::stream)
+        .filter(reachedLevel -> reachedLevel.number() <= reached)
+        .flatMap(reachedLevel -> reachedLevel.owner().stream());
+  }
+}

@@ -1,0 +1,104 @@
+package org.candour.engine.participants;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.Authority;
+
+/**
+ * An outstanding task in a case: a duty, a decision or an endorsement. A step owed by several
+ * agencies has one task for each.
+ *
+ * @param name the name of the step
+ * @param owner the responsible party
+ * @param before the first instant that counts as late; empty if there is no deadline
+ */
+public record PendingTask(
+    String review, int version, String step, String name, Owner owner, Optional<Instant> before) {
+  private static final String AGENCY = "agency:";
+
+  /** Returns the key that identifies the task while it is outstanding. */
+  public String code() {
+    return review + "/" + step + "/" + owner.code();
+  }
+
+  /** Returns whether a body decides it, and so at a meeting. */
+  public boolean atMeeting(Assessment now) {
+    return owner instanceof Owner.OfBody
+        && now.review(review)
+            .flatMap(review -> review.step(step))
+            .map(step -> step.state() == State.WITH_LADDER || step.step() instanceof Step.Decision)
+            .orElse(false);
+  }
+
+  /** Returns the last day on which it is on time. */
+  public Optional<LocalDate> lastDay() {
+    return before.map(end -> LondonTime.dayOf(end.minusNanos(1000)));
+  }
+
+  /** Returns all outstanding tasks of a case. */
+  public static List<PendingTask> in(Assessment now) {
+    return now.all().stream()
+        .flatMap(review -> review.steps().stream().flatMap(step -> of(review, step, now)))
+        .toList();
+  }
+
+  private static Stream<PendingTask> of(ReviewStatus review, StepStatus step, Assessment now) {
+    if (step.state() != State.OPEN
+        && step.state() != State.RETURNED
+        && step.state() != State.WITH_LADDER) {
+      return Stream.empty();
+    }
+    if (step.step().owner() instanceof Owner.ByAgency) {
+      return step.due().stream()
+          .filter(StepDeadline::isOpen)
+          .filter(due -> due.owes().startsWith(AGENCY))
+          .map(
+              due ->
+                  of(
+                      review,
+                      step,
+                      new Owner.OfAgency(due.owes().substring(AGENCY.length()), due.owesName()),
+                      due.dueBefore()));
+    }
+    return step.takenBy(now.facts()).stream()
+        .map(
+            owner ->
+                of(
+                    review,
+                    step,
+                    owner,
+                    step.due().stream()
+                        .filter(due -> due.isOpen() && !due.target())
+                        .flatMap(due -> due.dueBefore().stream())
+                        .min(Instant::compareTo)));
+  }
+
+  private static PendingTask of(
+      ReviewStatus review, StepStatus step, Owner owner, Optional<Instant> before) {
+    return new PendingTask(
+        review.review(), review.version(), step.step().id(), step.step().name(), owner, before);
+  }
+
+  /** Returns whether this person holds the task's owning role today. */
+  public boolean isFor(PersonId person, CaseFile caseFile, Authority authority, Assessment now) {
+    return caseFile
+        .frameworks()
+        .version(version)
+        .map(framework -> authority.seats(framework, now.facts()))
+        .map(seats -> owner.isHeldBy(person, authority.day(), seats))
+        .orElse(false);
+  }
+}

@@ -1,0 +1,63 @@
+package org.candour.engine.participants;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent.RecordAnswered;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.SupersededEntryCheck;
+
+/**
+ * A recorded meeting attendance that the person has not yet confirmed or disputed.
+ *
+ * @param place the sequence number of the entry that relies on the meeting
+ * @param at when it was recorded
+ * @param waits whether the entry counts only after confirmation
+ */
+public record UnconfirmedAttendance(PersonId person, long place, Instant at, boolean waits) {
+  /** Returns all unconfirmed attendances in a case, except those of each entry's author. */
+  public static List<UnconfirmedAttendance> in(List<JournalEntry> journal) {
+    List<KnownEntry> known = KnownEntry.upTo(Instant.MAX, journal);
+    Set<ResponseKey> responseKeys = new HashSet<>();
+    known.stream()
+        .filter(KnownEntry::isActive)
+        .filter(k -> k.what() instanceof RecordAnswered)
+        .forEach(
+            k ->
+                responseKeys.add(
+                    new ResponseKey(
+                        k.entry().stamp().by().person(), ((RecordAnswered) k.what()).place())));
+    SupersededEntryCheck since = new SupersededEntryCheck(known);
+    return known.stream()
+        .filter(k -> k.isActive() || (k.awaitsConfirmation() && !since.isSuperseded(k)))
+        .flatMap(UnconfirmedAttendance::of)
+        .filter(
+            unconfirmedAttendance ->
+                !responseKeys.contains(
+                    new ResponseKey(unconfirmedAttendance.person(), unconfirmedAttendance.place())))
+        .toList();
+  }
+
+  private record ResponseKey(PersonId person, long place) {}
+
+  private static Stream<UnconfirmedAttendance> of(KnownEntry known) {
+    PersonId recorded = known.entry().stamp().by().person();
+    return known.what().basedOnSitting().stream()
+        .flatMap(sitting -> sitting.present().stream())
+        .map(Attendee::person)
+        .distinct()
+        .filter(person -> !person.equals(recorded))
+        .map(
+            person ->
+                new UnconfirmedAttendance(
+                    person,
+                    known.place(),
+                    known.entry().stamp().recorded(),
+                    known.awaitsConfirmation()));
+  }
+}

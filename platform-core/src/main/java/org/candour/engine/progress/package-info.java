@@ -1,8 +1,0 @@
-/**
- * The progress of a case: the status of its reviews and steps, its deadlines and their owners, and
- * the available actions.
- */
-@NullMarked
-package org.candour.engine.progress;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The engine's validation inputs and outputs: a proposal, the caller's authority, and a ruling with
- * its reasons.
- */
-@NullMarked
-package org.candour.engine.ruling;
-
-import org.jspecify.annotations.NullMarked;

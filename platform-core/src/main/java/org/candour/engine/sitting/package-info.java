@@ -1,5 +1,0 @@
-/** Validation of a body's decision at a meeting: attendance, quorum, the chair and the vote. */
-@NullMarked
-package org.candour.engine.sitting;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,113 @@
+package org.candour.engine.text;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.ActionAgreed;
+import org.candour.domain.journal.JournalEvent.ActionAnswered;
+import org.candour.domain.journal.JournalEvent.ActionChanged;
+import org.candour.domain.journal.JournalEvent.ActionReported;
+import org.candour.domain.journal.JournalEvent.ActionsReminded;
+import org.candour.domain.journal.JournalEvent.Recommended;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Describes entries about recommendations and actions.
+ *
+ * @param steps maps a review and step id to the step's name
+ */
+record ActionEntryFormatter(Framework framework, BinaryOperator<String> steps) {
+
+  Map<Class<?>, Function<JournalEvent, EntryText>> formatters() {
+    return Map.of(
+        Recommended.class,
+        event -> {
+          Recommended recommended = (Recommended) event;
+          return EntryText.of(
+              "Recommendation " + number(recommended.recommendation()),
+              origin(recommended.review(), recommended.step()));
+        },
+        ActionAgreed.class,
+        event -> agreed((ActionAgreed) event),
+        ActionReported.class,
+        event -> {
+          ActionReported actionReported = (ActionReported) event;
+          return EntryText.of(
+              "Action "
+                  + number(actionReported.action())
+                  + " "
+                  + progressText(actionReported.progress()));
+        },
+        ActionsReminded.class,
+        event ->
+            EntryText.of(
+                "Reminded of action "
+                    + ((ActionsReminded) event)
+                        .actions().stream()
+                            .map(ActionEntryFormatter::number)
+                            .sorted(Comparator.comparing(Integer::valueOf))
+                            .collect(Collectors.joining(", "))),
+        ActionChanged.class,
+        event -> {
+          ActionChanged actionChanged = (ActionChanged) event;
+          return EntryText.of(
+              "Action " + number(actionChanged.action()) + " changed",
+              ownerAndDeadline(actionChanged.agency(), actionChanged.by()));
+        },
+        ActionAnswered.class,
+        event -> {
+          ActionAnswered actionAnswered = (ActionAnswered) event;
+          return EntryText.of(
+              "Action "
+                  + number(actionAnswered.action())
+                  + (actionAnswered.accepted() ? " accepted" : " open again"));
+        });
+  }
+
+  private EntryText agreed(ActionAgreed actionAgreed) {
+    String answers =
+        actionAgreed
+            .recommendation()
+            .map(id -> "It answers recommendation " + number(id) + ".")
+            .orElse("");
+    return new EntryText(
+        "Action " + number(actionAgreed.action()) + " agreed",
+        "",
+        Stream.of(
+                List.of(ownerAndDeadline(actionAgreed.agency(), actionAgreed.by())),
+                answers.isEmpty() ? List.<String>of() : List.of(answers),
+                List.of(origin(actionAgreed.review(), actionAgreed.step())))
+            .flatMap(List::stream)
+            .toList());
+  }
+
+  private String ownerAndDeadline(String agency, LocalDate by) {
+    return FrameworkNames.agency(framework, agency) + ", by " + LondonTime.format(by) + ".";
+  }
+
+  private String[] origin(String review, Optional<String> step) {
+    return step.map(stepId -> "From: " + steps.apply(review, stepId) + ".").stream()
+        .toArray(String[]::new);
+  }
+
+  private static String progressText(ActionReported.Progress progress) {
+    return switch (progress) {
+      case UNDER_WAY -> "under way";
+      case DONE -> "reported as done";
+      case CANNOT -> "reported as not possible";
+    };
+  }
+
+  /** Extracts the number from an id: "action-3" gives 3. */
+  static String number(String id) {
+    return id.substring(id.lastIndexOf('-') + 1);
+  }
+}

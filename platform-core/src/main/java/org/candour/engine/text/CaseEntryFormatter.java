@@ -1,0 +1,180 @@
+package org.candour.engine.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+
+/**
+ * Describes a case's entries in its framework's terms.
+ *
+ * @param frameworks all versions, since each entry is described by the version it was validated
+ *     against
+ * @param history all visible entries, since later ones correct earlier ones
+ * @param people maps a person to the name shown to this reader
+ */
+public record CaseEntryFormatter(
+    Framework framework,
+    Assessment assessment,
+    FrameworkHistory frameworks,
+    List<JournalEntry> history,
+    Function<PersonId, String> people) {
+
+  /** Describes an entry in full. */
+  public FormattedEntry of(JournalEntry entry) {
+    EntryMetadata stamp = entry.stamp();
+    EntryText text = text(entry);
+    String capacity = stamp.by().capacity();
+    String name = people.apply(stamp.by().person());
+    return new FormattedEntry(
+        entry,
+        text.title(),
+        text.says(),
+        name.equalsIgnoreCase(capacity)
+            ? capacity
+            : name + (capacity.isEmpty() ? "" : ", " + capacity),
+        answers(entry),
+        new CorrectedEntry(entry, history).describeCorrections(framework));
+  }
+
+  private CaseEventFormatter eventFormatter() {
+    return new CaseEventFormatter(framework, assessment, Optional.empty(), people);
+  }
+
+  private EntryText text(JournalEntry entry) {
+    return new CaseEventFormatter(framework, assessment, frameworkOf(entry), people)
+        .text(entry.what());
+  }
+
+  private Optional<Framework> frameworkOf(JournalEntry entry) {
+    return frameworks.version(entry.stamp().framework());
+  }
+
+  /** Returns an entry's title. */
+  public String title(JournalEntry entry) {
+    return text(entry).title();
+  }
+
+  /** Returns a step's name. */
+  public String step(String review, String step) {
+    return eventFormatter().step(review, step);
+  }
+
+  /** Returns the label of a step's option, outcome or answer. */
+  public String choice(String review, String step, String id) {
+    return eventFormatter().choice(review, step, id);
+  }
+
+  /** Summarises votes, such as "5 for, 1 against, 0 abstained". */
+  public static String votes(List<Vote> votes) {
+    return CaseEventFormatter.voteSummary(votes);
+  }
+
+  /** Formats a case fact. Some facts answer a question asked only in one of the case's reviews. */
+  public FormattedAnswer fact(String id, Value value) {
+    return framework
+        .field(id)
+        .or(() -> questions().filter(field -> field.id().equals(id)).findFirst())
+        .map(field -> FormattedAnswer.of(field, value))
+        .orElseGet(() -> new FormattedAnswer(id, value.words()));
+  }
+
+  /** Returns the questions of the framework versions that the case's reviews use. */
+  private Stream<Field> questions() {
+    return assessment.all().stream().flatMap(review -> review.type().questions());
+  }
+
+  private List<FormattedAnswer> answers(JournalEntry entry) {
+    Map<String, Value> values = entry.what().answers();
+    return fields(entry).stream()
+        .map(field -> FormattedAnswer.of(field, values.getOrDefault(field.id(), new Value.Nil())))
+        .toList();
+  }
+
+  /** Returns the fields that an entry answers, in the order they were asked. */
+  public List<Field> fields(JournalEntry entry) {
+    Map<String, Value> values = entry.what().answers();
+    List<Field> fields = new ArrayList<>();
+    questions(entry).stream()
+        .map(PathwayQuestion::field)
+        .filter(f -> values.containsKey(f.id()))
+        .filter(f -> fields.stream().noneMatch(known -> known.id().equals(f.id())))
+        .forEach(fields::add);
+    framework.facts().values().stream()
+        .filter(f -> values.containsKey(f.id()))
+        .filter(f -> fields.stream().noneMatch(known -> known.id().equals(f.id())))
+        .forEach(fields::add);
+    values.keySet().stream()
+        // the withdrawal marker is not an answer
+        .filter(id -> !id.equals(JournalEvent.Corrected.WITHDRAWN))
+        .filter(id -> fields.stream().noneMatch(f -> f.id().equals(id)))
+        .sorted()
+        .map(CaseEntryFormatter::builtInField)
+        .forEach(fields::add);
+    return fields;
+  }
+
+  /** Creates a field for a built-in answer, such as a reason, that no framework defines. */
+  private static Field builtInField(String id) {
+    return new Field(
+        id,
+        switch (id) {
+          case "why", "reason" -> "Reason";
+          case JournalEvent.ScrutinyNoted.TEXT -> "In their words";
+          case JournalEvent.Corrected.HAPPENED -> "It happened";
+          case JournalEvent.ValuesErased.DRAFTS -> "Drafts erased";
+          default -> FrameworkNames.builtInLabel(id);
+        },
+        Optional.empty(),
+        FieldKind.NARRATIVE,
+        List.of(),
+        true);
+  }
+
+  /**
+   * Returns the entry's questions. Referral questions apply only to referrals and corrections,
+   * because their ids may clash with a reason given elsewhere.
+   */
+  private List<PathwayQuestion> questions(JournalEntry entry) {
+    String step = text(entry).step();
+    boolean referral =
+        entry.what() instanceof JournalEvent.ReviewOpened
+            || entry.what() instanceof JournalEvent.Corrected;
+    return step.isEmpty() && !referral ? List.of() : questions(step, frameworkOf(entry));
+  }
+
+  private List<PathwayQuestion> questions(String step, Optional<Framework> judged) {
+    List<PathwayQuestion> asks = new ArrayList<>();
+    assessment.all().stream()
+        .map(ReviewStatus::type)
+        .flatMap(
+            type ->
+                Stream.concat(
+                    judged.flatMap(framework -> framework.pathway(type.id())).stream(),
+                    Stream.of(type)))
+        .forEach(
+            type -> {
+              type.step(step).map(Step::asks).ifPresent(asks::addAll);
+              if (step.isEmpty()) {
+                asks.addAll(type.referral().asks());
+              }
+            });
+    return asks;
+  }
+}

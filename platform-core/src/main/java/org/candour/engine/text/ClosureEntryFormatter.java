@@ -1,0 +1,81 @@
+package org.candour.engine.text;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.DaysAnswered;
+import org.candour.domain.journal.JournalEvent.DaysClosed;
+import org.candour.domain.journal.JournalEvent.DaysOpened;
+import org.candour.domain.time.LondonTime;
+
+/** Describes entries about a partnership's office closures. */
+record ClosureEntryFormatter(List<JournalEntry> history) {
+
+  /** Returns the title, or empty if the event is not about closures. */
+  Optional<String> title(JournalEvent event) {
+    if (event instanceof DaysClosed daysClosed) {
+      return Optional.of("Closed: " + days(daysClosed));
+    }
+    if (event instanceof DaysOpened daysOpened) {
+      return Optional.of("Open again: " + closedDays(daysOpened.place()));
+    }
+    return event instanceof DaysAnswered daysAnswered
+        ? Optional.of(
+            (daysAnswered.agreed() ? "A second person agreed" : "Not agreed")
+                + ", entry "
+                + daysAnswered.place()
+                + ": "
+                + closedDays(daysAnswered.place()))
+        : Optional.empty();
+  }
+
+  /** Returns the details. */
+  Optional<String> details(JournalEvent event) {
+    return event instanceof DaysClosed daysClosed
+        ? Optional.of(daysClosed.name() + ".")
+        : Optional.empty();
+  }
+
+  /** Describes the second person's decision, if the entry needed one. */
+  Optional<String> approvalOutcome(JournalEntry entry) {
+    return history.stream()
+        .filter(
+            e ->
+                e.what() instanceof DaysAnswered daysAnswered
+                    && daysAnswered.place() == entry.place())
+        .map(
+            e ->
+                ((DaysAnswered) e.what()).agreed()
+                    ? "It counts since entry " + e.place() + "."
+                    : "It was not agreed to in entry " + e.place() + ", and never counted.")
+        .findFirst();
+  }
+
+  /**
+   * Describes the closed days that an entry refers to, following a reopening back to its closure.
+   */
+  private String closedDays(long place) {
+    Optional<JournalEvent> what =
+        history.stream().filter(e -> e.place() == place).map(JournalEntry::what).findFirst();
+    return what.flatMap(
+            event ->
+                event instanceof DaysClosed closed
+                    ? Optional.of(days(closed))
+                    : event instanceof DaysOpened opened
+                        ? Optional.of(closedDays(opened.place()))
+                        : Optional.empty())
+        .orElse("days that were closed");
+  }
+
+  private static String days(DaysClosed daysClosed) {
+    return days(daysClosed.from(), daysClosed.until());
+  }
+
+  private static String days(LocalDate from, LocalDate until) {
+    return from.equals(until)
+        ? LondonTime.format(from)
+        : LondonTime.format(from) + " to " + LondonTime.format(until);
+  }
+}

@@ -1,0 +1,59 @@
+package org.candour.engine.text;
+
+import java.util.List;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * A journal entry formatted for display.
+ *
+ * @param says the details, one sentence each
+ * @param by who recorded it
+ * @param later the corrections made by later entries
+ */
+public record FormattedEntry(
+    JournalEntry entry,
+    String title,
+    List<String> says,
+    String by,
+    List<FormattedAnswer> answers,
+    List<String> later) {
+
+  /** Formats the event time. */
+  public String when() {
+    return stamp().happened().words();
+  }
+
+  /**
+   * Formats the time of recording, or returns an empty string if it is the same as the event time.
+   */
+  public String recorded() {
+    String recorded = LondonTime.format(stamp().recorded());
+    return when().equals(recorded) ? "" : recorded;
+  }
+
+  /** Describes the versions it was validated against. */
+  public String policy() {
+    return "Judged by version "
+        + stamp().framework()
+        + " of the framework and version "
+        + stamp().calendar()
+        + " of the calendar.";
+  }
+
+  private EntryMetadata stamp() {
+    return entry.stamp();
+  }
+
+  /** Returns the label of a kind of flag. */
+  public static String flagLabel(EntryFlag.Kind kind) {
+    return switch (kind) {
+      case LATE -> "Late";
+      case BREACH -> "Broke a rule";
+      case OVERRIDDEN -> "Reason given";
+      case NOTE -> "Note";
+    };
+  }
+}

@@ -1,0 +1,69 @@
+package org.candour.engine.text;
+
+import java.util.Optional;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Sentence;
+
+/** Looks up the framework's display names for the ids in entries. */
+public final class FrameworkNames {
+  private FrameworkNames() {}
+
+  public static String agency(Framework framework, String id) {
+    return Optional.ofNullable(framework.agencies().get(id))
+        .map(Agency::name)
+        .orElseGet(() -> Sentence.ofId(id));
+  }
+
+  public static String body(Framework framework, String id) {
+    return framework.body(id).map(b -> b.name()).orElseGet(() -> Sentence.ofId(id));
+  }
+
+  /** Returns the label of a fact or question. */
+  public static String field(Framework framework, String id) {
+    return framework.field(id).map(Field::label).orElseGet(() -> builtInLabel(id));
+  }
+
+  /** Returns the label of a built-in answer that no framework defines. */
+  static String builtInLabel(String id) {
+    return switch (id) {
+      case JournalEvent.AgenciesAsked.WORDS -> "Words of the business unit";
+      case JournalEvent.Recommended.TEXT -> "Recommendation";
+      case JournalEvent.ActionAgreed.TEXT -> "What is to be done";
+      case JournalEvent.ActionReported.TEXT -> "What was done";
+      case "reason", "why" -> "Reason";
+      case AttachedFile.NAME -> "File";
+      case AttachedFile.HASH -> "SHA-256 of the file";
+      default -> id;
+    };
+  }
+
+  /** Returns the name of a role, such as "Business Manager" or "Police, Review Panel". */
+  public static String holding(Framework framework, Holding holding) {
+    if (holding instanceof HoldsPost post) {
+      return framework.register().postName(post.post());
+    }
+    if (holding instanceof HoldsSeat seat) {
+      return seat(framework, seat.body(), seat.seat());
+    }
+    return holding instanceof Deputises seat
+        ? "Deputy: " + seat(framework, seat.body(), seat.seat())
+        : "Works for " + agency(framework, ((WorksFor) holding).agency());
+  }
+
+  private static String seat(Framework framework, String body, String seat) {
+    return framework
+        .body(body)
+        .map(b -> b.seat(seat).map(Seat::name).orElse(seat) + ", " + b.name())
+        .orElse(seat);
+  }
+}

@@ -1,0 +1,381 @@
+package org.candour.engine.text;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ChangeKind;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.AccountConfirmationRequested;
+import org.candour.domain.journal.JournalEvent.Appointed;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.journal.JournalEvent.AppointmentEnded.Because;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.JournalEvent.DatabaseRestored;
+import org.candour.domain.journal.JournalEvent.HoldPlaced;
+import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.journal.JournalEvent.InvitationAccepted;
+import org.candour.domain.journal.JournalEvent.InvitationWithdrawn;
+import org.candour.domain.journal.JournalEvent.OfRecord;
+import org.candour.domain.journal.JournalEvent.PersonInvited;
+import org.candour.domain.journal.JournalEvent.PersonNamed;
+import org.candour.domain.journal.JournalEvent.ProgramTold;
+import org.candour.domain.journal.JournalEvent.RetentionEnded;
+import org.candour.domain.journal.JournalEvent.SampleDrawn;
+import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.Roster;
+import org.candour.engine.scrutiny.SamplingFrame;
+
+/**
+ * Describes the entries of a partnership's journal, using people's current names.
+ *
+ * @param names the names by person id
+ * @param history all entries, since later ones withdraw earlier ones
+ */
+public record PartnershipEntryFormatter(
+    Framework framework, Roster roster, Map<String, String> names, List<JournalEntry> history) {
+  private static final List<String> NOT_DECLARED =
+      List.of(
+          PersonNamed.NAME,
+          PersonNamed.ADDRESS,
+          AccountConfirmationRequested.NAME,
+          AccountConfirmationRequested.ADDRESS,
+          HowToReach.TELEPHONE,
+          HowToReach.COVERED_BY,
+          HowToReach.COVERED_FROM,
+          HowToReach.COVERED_UNTIL,
+          Corrected.WITHDRAWN,
+          "reason",
+          "why");
+
+  private static final Map<String, String> LABELS =
+      Map.of(
+          PersonNamed.NAME,
+          "Name",
+          PersonNamed.ADDRESS,
+          "Work email address",
+          AccountConfirmationRequested.NAME,
+          "Name on the account",
+          AccountConfirmationRequested.ADDRESS,
+          "Email address of the account",
+          HowToReach.TELEPHONE,
+          "Telephone",
+          HowToReach.COVERED_BY,
+          "Who covers for them",
+          HowToReach.COVERED_FROM,
+          "From when",
+          HowToReach.COVERED_UNTIL,
+          "Until when",
+          "reason",
+          "Reason",
+          "why",
+          "Reason");
+
+  /** Describes an entry in full. */
+  public FormattedEntry of(JournalEntry entry) {
+    String name = names.get(entry.stamp().by().person().value());
+    String capacity = entry.stamp().by().capacity();
+    return new FormattedEntry(
+        entry,
+        title(entry),
+        details(entry.what()),
+        name == null ? capacity : name + ", " + capacity,
+        answers(entry.what()),
+        withdrawal(entry)
+            .map(e -> "Withdrawn by entry " + e.place() + ", and counts no more.")
+            .or(() -> closures().approvalOutcome(entry))
+            .stream()
+            .toList());
+  }
+
+  /** Returns an entry's title. */
+  public String title(JournalEntry entry) {
+    JournalEvent event = entry.what();
+    if (event instanceof PersonNamed personNamed) {
+      return "Name recorded: " + name(personNamed.person());
+    }
+    Optional<String> invitation = invitation(event).or(() -> accountRequests().title(event));
+    if (invitation.isPresent()) {
+      return invitation.get();
+    }
+    if (event instanceof Appointed appointed) {
+      return name(appointed.person())
+          + " appointed: "
+          + FrameworkNames.holding(framework, appointed.holding());
+    }
+    if (event instanceof AppointmentEnded appointmentEnded) {
+      return roster
+          .appointment(appointmentEnded.appointment())
+          .map(AppointmentStatus::appointment)
+          .map(a -> name(a.person()) + " ends: " + FrameworkNames.holding(framework, a.holding()))
+          .orElse("An appointment ends");
+    }
+    if (event instanceof SampleDrawn sampleDrawn) {
+      return "A sample of "
+          + (sampleDrawn.withheld()
+              ? ""
+              : drawn(sampleDrawn) + " of " + sampleDrawn.population() + " ")
+          + "cases drawn for an audit";
+    }
+    if (event instanceof ValuesErased) {
+      return "Personal answers erased";
+    }
+    if (event instanceof OfRecord ofRecord) {
+      String whose = ofRecord.person().map(this::name).orElse("");
+      return event instanceof RetentionEnded
+          ? "Somebody who had left was erased as past their time"
+          : (event instanceof HoldPlaced ? "Put on hold: " : "Hold lifted: ") + whose;
+    }
+    if (event instanceof DatabaseRestored) {
+      return "Restored from a backup";
+    }
+    if (event instanceof ProgramTold programTold) {
+      return programTold.server()
+          + (programTold.told() ? " is told of changes" : " is told of changes no more");
+    }
+    Optional<String> policy = PolicyEntryFormatter.title(event);
+    if (policy.isPresent()) {
+      return policy.get();
+    }
+    return event instanceof Corrected corrected
+        ? "Entry " + corrected.place() + " withdrawn"
+        : closures().title(event).orElse("Recorded");
+  }
+
+  private Optional<String> invitation(JournalEvent event) {
+    if (event instanceof PersonInvited personInvited) {
+      return Optional.of("Invited: " + name(personInvited.person()));
+    }
+    if (event instanceof InvitationAccepted invitationAccepted) {
+      return Optional.of(name(invitationAccepted.person()) + " came in by their invitation");
+    }
+    if (event instanceof InvitationWithdrawn invitationWithdrawn) {
+      return Optional.of("Invitation withdrawn: " + name(invitationWithdrawn.person()));
+    }
+    return event instanceof HowToReach howToReach
+        ? Optional.of("How to reach " + name(howToReach.person()))
+        : Optional.empty();
+  }
+
+  private AccountRequestWords accountRequests() {
+    return new AccountRequestWords(roster, names);
+  }
+
+  private ClosureEntryFormatter closures() {
+    return new ClosureEntryFormatter(history);
+  }
+
+  private static int drawn(SampleDrawn sampleDrawn) {
+    return Math.min(sampleDrawn.size(), sampleDrawn.population());
+  }
+
+  private String name(PersonId person) {
+    return names.getOrDefault(person.value(), person.value());
+  }
+
+  private List<String> details(JournalEvent event) {
+    if (event instanceof PersonNamed personNamed) {
+      Value name = personNamed.answers().getOrDefault(PersonNamed.NAME, new Value.Erased());
+      List<String> says = new ArrayList<>();
+      says.add(
+          name.words()
+              + (InvitedPerson.isProvisional(personNamed.person())
+                  ? ", who was invited."
+                  : ", known to the sign-in as " + personNamed.person() + "."));
+      Optional.ofNullable(personNamed.answers().get(PersonNamed.ADDRESS))
+          .ifPresent(address -> says.add("Work email address: " + address.open().words() + "."));
+      return says;
+    }
+    if (event instanceof PersonInvited) {
+      return List.of("By a link that works once. Until they come in they hold nothing.");
+    }
+    if (event instanceof InvitationAccepted invitationAccepted) {
+      return List.of(
+          "The sign-in knows them as "
+              + invitationAccepted.person()
+              + ". They hold from then on what was appointed for them.");
+    }
+    if (event instanceof InvitationWithdrawn) {
+      return List.of("Their link works no more.");
+    }
+    if (event instanceof HowToReach howToReach) {
+      return howToReach.answers().isEmpty()
+          ? List.of("Nothing is said any more.")
+          : contactDetails(howToReach);
+    }
+    if (event instanceof Appointed appointed) {
+      return List.of(
+          "For "
+              + FrameworkNames.agency(framework, appointed.agency())
+              + ". "
+              + dates(appointed.from(), appointed.until())
+              + ".");
+    }
+    if (event instanceof AppointmentEnded appointmentEnded) {
+      return List.of(
+          (appointmentEnded.atOnce() ? "At once, on " : "Last day ")
+              + LondonTime.format(appointmentEnded.until())
+              + ".",
+          endReasonText(appointmentEnded.because()) + ".");
+    }
+    if (event instanceof SampleDrawn sampleDrawn) {
+      String drawn =
+          "From the "
+              + new SamplingFrame(sampleDrawn.from(), sampleDrawn.to(), sampleDrawn.concept())
+                  .words()
+              + ", by the seed "
+              + sampleDrawn.seed()
+              + ".";
+      return sampleDrawn.withheld()
+          ? List.of(drawn, "How many they are, and from how many, is not shown to you.")
+          : List.of(drawn);
+    }
+    if (event instanceof ValuesErased valuesErased) {
+      return valuesErased.erased().stream()
+          .map(e -> label(e.field()) + ", in entry " + e.place() + ".")
+          .toList();
+    }
+    if (event instanceof OfRecord) {
+      return event instanceof HoldPlaced
+          ? List.of("Nothing that is known of them can be erased.")
+          : List.of();
+    }
+    if (event instanceof DatabaseRestored databaseRestored) {
+      return restoreDetails(databaseRestored);
+    }
+    if (event instanceof ProgramTold programTold) {
+      return programTold.told()
+          ? webhookDetails(programTold)
+          : List.of("Nothing is sent to it from now on.");
+    }
+    Optional<List<String>> account = accountRequests().details(event);
+    if (account.isPresent()) {
+      return account.get();
+    }
+    Optional<List<String>> policy = PolicyEntryFormatter.details(event, this::name);
+    if (policy.isPresent()) {
+      return policy.get();
+    }
+    return closures()
+        .title(event)
+        .map(closureTitle -> closures().details(event).stream().toList())
+        .orElse(List.of("It was entered by mistake."));
+  }
+
+  private static List<String> webhookDetails(ProgramTold programTold) {
+    return Stream.concat(
+            Stream.of("Another program gets the reference and a link, and nothing else, when:"),
+            Arrays.stream(ChangeKind.values())
+                .filter(kind -> programTold.kinds().contains(kind.code()))
+                .map(kind -> kind.description() + "."))
+        .toList();
+  }
+
+  private static List<String> restoreDetails(DatabaseRestored databaseRestored) {
+    List<String> says = new ArrayList<>();
+    says.add("The backup was made on " + LondonTime.format(databaseRestored.backup()) + ".");
+    says.add("What was recorded after it is not here any more. Record it again.");
+    if (databaseRestored.lost() > 0) {
+      says.add(
+          (databaseRestored.lost() == databaseRestored.kept() + 1
+                  ? "Signed head " + databaseRestored.lost() + " was lost."
+                  : "Signed heads "
+                      + (databaseRestored.kept() + 1)
+                      + " to "
+                      + databaseRestored.lost()
+                      + " were lost.")
+              + " SHA-256 of the last: "
+              + databaseRestored.hash()
+              + ".");
+    }
+    return says;
+  }
+
+  private List<String> contactDetails(HowToReach howToReach) {
+    return Stream.of(
+            HowToReach.TELEPHONE,
+            HowToReach.COVERED_BY,
+            HowToReach.COVERED_FROM,
+            HowToReach.COVERED_UNTIL)
+        .flatMap(
+            field ->
+                Optional.ofNullable(howToReach.answers().get(field))
+                    .map(value -> label(field) + ": " + formatValue(field, value) + ".")
+                    .stream())
+        .toList();
+  }
+
+  private static String dates(LocalDate from, Optional<LocalDate> until) {
+    return "From "
+        + LondonTime.format(from)
+        + until
+            .map(u -> " until " + LondonTime.format(u))
+            .orElse(", for as long as nobody ends it");
+  }
+
+  /** Describes why an appointment ended. */
+  public static String endReasonText(Because reason) {
+    return switch (reason) {
+      case LEFT -> "They no longer work for the organisation";
+      case MOVED -> "They have other duties now";
+      case TERM_OVER -> "The time they were appointed for is over";
+      case STOOD_DOWN -> "They give it up";
+      case REMOVED -> "They may not hold it any longer";
+      case OTHER -> "Something else";
+    };
+  }
+
+  private List<FormattedAnswer> answers(JournalEvent event) {
+    Map<String, Value> values = event.answers();
+    List<FormattedAnswer> lines = new ArrayList<>();
+    for (Field field : framework.appointmentAsks().values()) {
+      Optional.ofNullable(values.get(field.id()))
+          .ifPresent(value -> lines.add(FormattedAnswer.of(field, value)));
+    }
+    Optional.ofNullable(values.get("reason"))
+        .or(() -> Optional.ofNullable(values.get("why")))
+        .ifPresent(reason -> lines.add(new FormattedAnswer("Reason", reason.words())));
+    values.keySet().stream()
+        .filter(id -> !framework.appointmentAsks().containsKey(id))
+        .filter(id -> !NOT_DECLARED.contains(id))
+        .sorted()
+        .forEach(
+            id ->
+                lines.add(
+                    new FormattedAnswer(id, values.getOrDefault(id, new Value.Erased()).words())));
+    return lines;
+  }
+
+  /** Returns the label of an answer. */
+  public String label(String field) {
+    Field asked = framework.appointmentAsks().get(field);
+    return asked == null ? LABELS.getOrDefault(field, field) : asked.label();
+  }
+
+  /** Formats an answer's value. */
+  public String formatValue(String field, Value value) {
+    Field asked = framework.appointmentAsks().get(field);
+    if (field.equals(HowToReach.COVERED_BY) && value.open() instanceof Value.Text by) {
+      return names.getOrDefault(by.text(), by.text());
+    }
+    return asked == null ? value.open().words() : asked.words(value);
+  }
+
+  private Optional<JournalEntry> withdrawal(JournalEntry entry) {
+    return history.stream()
+        .filter(e -> e.what() instanceof Corrected corrected && corrected.place() == entry.place())
+        .filter(JournalEntry::effective)
+        .findFirst();
+  }
+}

@@ -1,0 +1,46 @@
+package org.candour.engine.validation;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.DecisionMade;
+import org.candour.domain.journal.JournalEvent.DisagreementSettled;
+import org.candour.domain.journal.JournalEvent.EndorsementGiven;
+import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.journal.JournalEvent.StepDone;
+
+/**
+ * Extracts the case facts from an entry's answers. A question with the same id as a fact sets that
+ * fact.
+ */
+public final class FactsAnswered {
+  private FactsAnswered() {}
+
+  /** Returns the facts by id. Answers that are not valid for the fact's own field are left out. */
+  public static Map<String, Value> in(JournalEvent event, Framework framework) {
+    Map<String, Value> facts = new HashMap<>();
+    if (asks(event)) {
+      event
+          .answers()
+          .forEach(
+              (id, value) -> {
+                Field field = framework.facts().get(id);
+                if (field != null && field.validate(value).isEmpty()) {
+                  facts.put(id, value);
+                }
+              });
+    }
+    return facts;
+  }
+
+  private static boolean asks(JournalEvent event) {
+    return event instanceof ReviewOpened
+        || event instanceof StepDone
+        || event instanceof DecisionMade
+        || event instanceof DisagreementSettled
+        || event instanceof EndorsementGiven;
+  }
+}

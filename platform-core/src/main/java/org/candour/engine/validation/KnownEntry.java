@@ -1,0 +1,109 @@
+package org.candour.engine.validation;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.JournalEvent.RecordAnswered;
+import org.candour.domain.time.EventTime;
+
+/** An entry with later corrections applied. The stored entry itself remains as it was validated. */
+public record KnownEntry(
+    JournalEntry entry,
+    JournalEvent what,
+    EventTime happened,
+    boolean withdrawn,
+    boolean confirmed) {
+  /**
+   * Returns the entries recorded up to an instant, in order, each with the corrections made by
+   * then.
+   */
+  public static List<KnownEntry> upTo(Instant knownAt, List<JournalEntry> journal) {
+    List<KnownEntry> known = new ArrayList<>();
+    Map<Long, Integer> at = new HashMap<>();
+    for (JournalEntry entry : journal) {
+      if (entry.stamp().recorded().isAfter(knownAt)) {
+        break;
+      }
+      at.put(entry.place(), known.size());
+      known.add(new KnownEntry(entry, entry.what(), entry.stamp().happened(), false, false));
+      if (entry.what() instanceof Corrected correction && entry.effective()) {
+        Integer index = at.get(correction.place());
+        if (index != null) {
+          known.set(index, known.get(index).corrected(correction));
+          confirmedBy(known.get(index))
+              .filter(confirmedPlace -> known.get(index).withdrawn())
+              .map(at::get)
+              .ifPresent(
+                  confirmedIndex ->
+                      known.set(confirmedIndex, known.get(confirmedIndex).confirmed(false)));
+        }
+      } else {
+        confirmedBy(known.get(known.size() - 1))
+            .map(at::get)
+            .ifPresent(index -> known.set(index, known.get(index).confirmed(true)));
+      }
+    }
+    return known;
+  }
+
+  /** Returns the sequence number of the entry that this one confirms, if any. */
+  private static Optional<Long> confirmedBy(KnownEntry known) {
+    return known.what() instanceof RecordAnswered recordAnswered
+            && recordAnswered.answer() == RecordAnswered.Answer.CONFIRMED
+        ? Optional.of(recordAnswered.place())
+        : Optional.empty();
+  }
+
+  private KnownEntry confirmed(boolean now) {
+    return new KnownEntry(entry, what, happened, withdrawn, now);
+  }
+
+  KnownEntry corrected(Corrected by) {
+    if (by.field().equals(Corrected.WITHDRAWN)) {
+      return new KnownEntry(entry, what, happened, true, confirmed);
+    }
+    if (by.field().equals(Corrected.HAPPENED)) {
+      Value value = by.answers().get(Corrected.HAPPENED);
+      EventTime when = value == null ? happened : value.moment().orElse(happened);
+      return new KnownEntry(entry, what, when, withdrawn, confirmed);
+    }
+    Value value = by.answers().get(by.field());
+    Map<String, Value> answers = new HashMap<>(what.answers());
+    if (value != null) {
+      answers.put(by.field(), value);
+    }
+    return new KnownEntry(entry, what.withAnswers(answers), happened, withdrawn, confirmed);
+  }
+
+  /**
+   * Returns whether the entry has effect and has not been withdrawn. Accepted acts and compliant
+   * reports have effect.
+   */
+  public boolean isActive() {
+    return hasEffect() && !withdrawn;
+  }
+
+  /** Returns whether the entry was effective when recorded, or has been confirmed since. */
+  public boolean hasEffect() {
+    return entry.effective() || confirmed;
+  }
+
+  /** Returns whether the entry lacks only a confirmation, and breaches no rule. */
+  public boolean awaitsConfirmation() {
+    return !hasEffect()
+        && !withdrawn
+        && entry.verdict().marks().stream().noneMatch(m -> m.kind() == EntryFlag.Kind.BREACH);
+  }
+
+  public long place() {
+    return entry.place();
+  }
+}

@@ -1,0 +1,33 @@
+package org.candour.engine.validation;
+
+import java.util.List;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.DecisionMade;
+import org.candour.domain.journal.JournalEvent.DisagreementSettled;
+import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ReviewStepKey;
+
+/**
+ * Checks whether an entry without effect has been superseded by a later, effective entry for the
+ * same step.
+ */
+public record SupersededEntryCheck(List<KnownEntry> all) {
+  public boolean isSuperseded(KnownEntry before) {
+    return all.stream()
+        .anyMatch(k -> k.place() > before.place() && k.isActive() && same(k.what(), before.what()));
+  }
+
+  private static boolean same(JournalEvent event, JournalEvent other) {
+    boolean sameStep =
+        ReviewStepKey.from(event).isPresent()
+            && ReviewStepKey.from(event).equals(ReviewStepKey.from(other));
+    if (event instanceof StepDone a && other instanceof StepDone b) {
+      return sameStep && a.agency().equals(b.agency());
+    }
+    return sameStep && (event.getClass() == other.getClass() || (decides(event) && decides(other)));
+  }
+
+  private static boolean decides(JournalEvent event) {
+    return event instanceof DecisionMade || event instanceof DisagreementSettled;
+  }
+}

@@ -1,0 +1,169 @@
+package org.candour.engine.validation;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.OverrideAuthority;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+
+/**
+ * Collects the violations and flags for one event, then derives the refusals or the verdict from
+ * them.
+ */
+public final class ValidationResult {
+  private final List<Violation> against = new ArrayList<>();
+  private final List<EntryFlag> marks = new ArrayList<>();
+  private final Map<String, Finding> criteria = new HashMap<>();
+  private boolean waits;
+
+  /** A violation, with the text of its flag. Flags stay in the journal permanently. */
+  private record Violation(Reason reason, String asMark) {}
+
+  public void addViolation(Reason reason) {
+    addViolation(reason, reason.says());
+  }
+
+  /**
+   * Adds a violation whose message shows personal data to the caller, with separate flag text that
+   * does not.
+   */
+  public void addViolation(Reason reason, String asMark) {
+    Violation violation = new Violation(reason, asMark);
+    if (!against.contains(violation)) {
+      against.add(violation);
+    }
+  }
+
+  public void addViolation(Optional<Reason> reason) {
+    reason.ifPresent(this::addViolation);
+  }
+
+  public void addViolation(List<Reason> reasons) {
+    reasons.forEach(this::addViolation);
+  }
+
+  public void flagLate(Rule rule, String says) {
+    marks.add(new EntryFlag(EntryFlag.Kind.LATE, Optional.of(rule.id().value()), says));
+  }
+
+  /** Flags late recording to which no rule's limit applies. */
+  public void flagLate(String says) {
+    marks.add(new EntryFlag(EntryFlag.Kind.LATE, Optional.empty(), says));
+  }
+
+  public void note(Optional<Rule> rule, String says) {
+    marks.add(new EntryFlag(EntryFlag.Kind.NOTE, rule.map(r -> r.id().value()), says));
+  }
+
+  /** Makes the entry ineffective until it is confirmed. */
+  public void waits(String says) {
+    waits = true;
+    note(Optional.empty(), says);
+  }
+
+  public void recordFinding(Rule rule, Finding finding) {
+    criteria.put(rule.id().value(), finding);
+  }
+
+  /**
+   * Returns the violations that refuse the event. A report is refused only on grounds of integrity,
+   * input or authority; a reported breach of a rule is recorded and flagged.
+   */
+  public List<Reason> refusals(OverrideContext asking) {
+    return against.stream()
+        .map(Violation::reason)
+        .filter(r -> dispositionOf(r, asking) == Disposition.REFUSED)
+        .map(r -> level(r) == Enforcement.REFUSE_UNLESS_REASON ? withOverrideAdvice(r, asking) : r)
+        .toList();
+  }
+
+  /**
+   * Adds how to override the rule, or makes the refusal final if the caller may not override it.
+   */
+  private static Reason withOverrideAdvice(Reason reason, OverrideContext asking) {
+    Optional<OverrideAuthority> others =
+        reason.rule().filter(rule -> !asking.mayOverride(rule)).flatMap(Rule::setAside);
+    return others.isEmpty()
+        ? requestingReason(reason)
+        : reason
+            .withRule(reason.rule().orElseThrow().at(Enforcement.REFUSE))
+            .withRemedy(
+                reason.remedy().map(r -> r + " ").orElse("")
+                    + "Only the "
+                    + others.get().words()
+                    + " may go past this rule, with a reason. If they have, the business unit"
+                    + " records it as a report that says so and why.");
+  }
+
+  private static Reason requestingReason(Reason reason) {
+    String otherwise = "If it has to be so, give the reason. It is recorded with the entry.";
+    return reason.withRemedy(reason.remedy().map(r -> r + " " + otherwise).orElse(otherwise));
+  }
+
+  /** Returns the verdict to store, assuming that nothing refuses the event. */
+  public Verdict verdict(OverrideContext asking) {
+    List<EntryFlag> all = new ArrayList<>(marks);
+    boolean effective = true;
+    for (Violation violation : against) {
+      Reason reason = violation.reason();
+      Disposition fate = dispositionOf(reason, asking);
+      effective &= fate != Disposition.BREACH;
+      String says =
+          violation.asMark()
+              + (fate == Disposition.OVERRIDDEN ? reportedOverrideNote(reason, asking) : "");
+      all.add(new EntryFlag(fate.mark, reason.rule().map(r -> r.id().value()), says));
+    }
+    return new Verdict(effective && !waits, all, criteria);
+  }
+
+  /** Notes that an override by another person rests on the business unit's report. */
+  private static String reportedOverrideNote(Reason reason, OverrideContext asking) {
+    return reason
+        .rule()
+        .flatMap(Rule::setAside)
+        .filter(who -> !who.by(asking.posts()))
+        .map(who -> " The business unit reports that the " + who.words() + " set the rule aside.")
+        .orElse("");
+  }
+
+  private enum Disposition {
+    REFUSED(EntryFlag.Kind.NOTE),
+    BREACH(EntryFlag.Kind.BREACH),
+    OVERRIDDEN(EntryFlag.Kind.OVERRIDDEN),
+    MARKED(EntryFlag.Kind.NOTE);
+
+    private final EntryFlag.Kind mark;
+
+    Disposition(EntryFlag.Kind mark) {
+      this.mark = mark;
+    }
+  }
+
+  private static Disposition dispositionOf(Reason reason, OverrideContext asking) {
+    if (reason.kind() != Reason.Kind.RULE) {
+      return Disposition.REFUSED;
+    }
+    Enforcement level = level(reason);
+    if (level.compareTo(Enforcement.WARN) >= 0) {
+      return Disposition.MARKED;
+    }
+    if (level == Enforcement.REFUSE_UNLESS_REASON
+        && asking.hasReason()
+        && asking.mayOverride(reason.rule().orElseThrow())) {
+      return Disposition.OVERRIDDEN;
+    }
+    return asking.basis() == EntryBasis.REPORT ? Disposition.BREACH : Disposition.REFUSED;
+  }
+
+  private static Enforcement level(Reason reason) {
+    return reason.rule().map(Rule::level).orElse(Enforcement.REFUSE);
+  }
+}

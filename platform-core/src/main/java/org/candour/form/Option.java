@@ -1,4 +1,0 @@
-package org.candour.form;
-
-/** One option of a coded list. The journal stores the id; users see the label. */
-public record Option(String id, String label) {}

@@ -1,8 +1,0 @@
-/**
- * A partnership's policy as an immutable, versioned framework, and the history of its versions. May
- * depend on the domain packages that define a framework's sections.
- */
-@NullMarked
-package org.candour.framework;
-
-import org.jspecify.annotations.NullMarked;

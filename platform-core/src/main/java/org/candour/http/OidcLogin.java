@@ -1,0 +1,55 @@
+package org.candour.http;
+
+import java.net.URI;
+import java.util.Optional;
+import org.candour.application.people.AccountProfile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * OpenID Connect sign-in for the web pages, through users' own organisations. The user is
+ * redirected to the OIDC provider, returns with proof of identity, and is redirected there again to
+ * sign out.
+ */
+public interface OidcLogin {
+  /** Returns whether an OIDC provider is configured. */
+  boolean isConfigured();
+
+  /**
+   * Starts sign-in and returns the redirect to the provider.
+   *
+   * @param to the page to continue to afterwards
+   */
+  LoginRedirect startLogin(String to) throws LoginFailedException;
+
+  /**
+   * Completes sign-in from the provider's redirect back.
+   *
+   * @param query the raw query string of that redirect
+   * @param attempts the request's cookies by name; the query identifies the one for this attempt
+   */
+  LoginResult completeLogin(@Nullable String query, java.util.Map<String, String> attempts)
+      throws LoginFailedException, ScopeRefusedException;
+
+  /** The name and email address in a ticket, which was validated when the user signed in. */
+  AccountProfile profile(String ticket);
+
+  /** Returns the provider's sign-out URL, or empty if signing out there is not possible. */
+  Optional<URI> logoutUrl(String ticket);
+
+  /**
+   * The redirect that starts sign-in.
+   *
+   * @param cookie the full value of a {@code Set-Cookie} header that identifies this attempt
+   */
+  record LoginRedirect(URI address, String cookie) {}
+
+  /**
+   * The result of a successful sign-in.
+   *
+   * @param person the user's {@code sub} claim
+   * @param ticket the token with which {@link #logoutUrl} ends the session at the provider
+   * @param to the page to continue to
+   * @param cookie the full value of a {@code Set-Cookie} header that clears the attempt's cookie
+   */
+  record LoginResult(String person, String ticket, String to, String cookie) {}
+}

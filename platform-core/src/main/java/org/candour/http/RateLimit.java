@@ -1,0 +1,58 @@
+package org.candour.http;
+
+import java.time.Duration;
+
+/**
+ * A token-bucket rate limit: burst size and refill per minute.
+ *
+ * <p>An IP address, which a whole office may share, is allowed {@value #OFFICE} times a user's
+ * rate. The limits belong to the product, not to any policy, and are far above human use but far
+ * below what a script can send.
+ */
+public enum RateLimit {
+  /** Sign-in. There is no user yet, so only the IP address is counted. */
+  SIGN_IN(30, 12),
+
+  /** Running a framework's examples, which can take seconds of CPU time. */
+  TRIAL(10, 6),
+
+  /** The policy in plain English, which is generated on each request. */
+  POLICY(60, 60),
+
+  /** A case export or the proof of a decision, which is generated and signed on each request. */
+  EXPORT(60, 30),
+
+  /**
+   * A comparison of partnerships, or of one partnership's reviews, which reads every case of a
+   * period.
+   */
+  COMPARISON(60, 30),
+
+  /** A referral, which creates a case that cannot be deleted. */
+  REFERRAL(120, 60);
+
+  static final int OFFICE = 10;
+
+  private final int atOnce;
+  private final int perMinute;
+
+  RateLimit(int burst, int perMinute) {
+    this.atOnce = burst;
+    this.perMinute = perMinute;
+  }
+
+  /** Returns the burst size for one user. */
+  public int burst() {
+    return atOnce;
+  }
+
+  /** Whether these requests also run inside the {@link Bulkhead}. */
+  boolean isHeavy() {
+    return this == TRIAL || this == EXPORT || this == COMPARISON;
+  }
+
+  /** Returns the time it takes to refill one token. */
+  Duration refillInterval() {
+    return Duration.ofMinutes(1).dividedBy(perMinute);
+  }
+}

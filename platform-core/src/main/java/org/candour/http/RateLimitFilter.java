@@ -1,0 +1,79 @@
+package org.candour.http;
+
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.container.ResourceInfo;
+import jakarta.ws.rs.core.Context;
+import java.security.Principal;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the rate limits and the bulkhead. Pages and the REST API each have their own 429
+ * response.
+ */
+public abstract class RateLimitFilter implements ContainerRequestFilter, ContainerResponseFilter {
+  private static final int NOT_FOUND = 404;
+  private static final Duration RETRY_WHEN_BUSY = Duration.ofSeconds(9);
+
+  @Context @Nullable ResourceInfo resource;
+  @Context @Nullable HttpServletRequest sent;
+  @Inject RateLimiter paces;
+  @Inject BulkheadSlot slot;
+  @Inject RejectionLog watch;
+
+  @Override
+  public void filter(ContainerRequestContext request) {
+    HttpServletRequest from = sent;
+    if (from != null) {
+      rateLimitAnnotation()
+          .flatMap(rateLimited -> paces.wait(rateLimited.value(), from))
+          .ifPresent(this::refuse);
+      Principal user = from.getUserPrincipal();
+      if (user != null && isHeavy() && !slot.acquire(tenant(request, user), user.getName())) {
+        refuse(RETRY_WHEN_BUSY);
+      }
+    }
+  }
+
+  private boolean isHeavy() {
+    return rateLimitAnnotation().filter(paced -> paced.value().isHeavy()).isPresent()
+        || Optional.ofNullable(resource)
+            .map(ResourceInfo::getResourceMethod)
+            .filter(method -> method.isAnnotationPresent(Heavy.class))
+            .isPresent();
+  }
+
+  /** A request that is not about one partnership counts against its user alone. */
+  private static String tenant(ContainerRequestContext request, Principal user) {
+    String partnership = request.getUriInfo().getPathParameters().getFirst("partnership");
+    return partnership == null ? "user " + user.getName() : partnership;
+  }
+
+  @Override
+  public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+    HttpServletRequest from = sent;
+    if (response.getStatus() == NOT_FOUND && from != null) {
+      rateLimitAnnotation().ifPresent(rateLimited -> paces.refund(rateLimited.value(), from));
+    }
+  }
+
+  private Optional<RateLimited> rateLimitAnnotation() {
+    return Optional.ofNullable(resource)
+        .map(ResourceInfo::getResourceMethod)
+        .map(method -> method.getAnnotation(RateLimited.class));
+  }
+
+  private void refuse(Duration wait) {
+    watch.recordRejection(Rejection.FLOOD);
+    throw refusal(wait.toSeconds() + 1);
+  }
+
+  /** Creates the rejection, which tells the client how many seconds to wait. */
+  protected abstract RuntimeException refusal(long seconds);
+}

@@ -1,0 +1,64 @@
+package org.candour.http;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.logging.Logger;
+
+/**
+ * Logs requests rejected by the request filters. To stop a flood of requests from flooding the log,
+ * it writes at most one line a minute for each kind, with a count. It logs neither the sender nor
+ * the content.
+ */
+@ApplicationScoped
+public class RejectionLog {
+  private static final Logger LOG = Logger.getLogger(RejectionLog.class.getName());
+  private static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
+
+  private final InstantSource clock;
+  private final Map<Rejection, Counter> counters = new EnumMap<>(Rejection.class);
+
+  private static final class Counter {
+    private Instant lastLogged = Instant.MIN;
+    private long unlogged;
+  }
+
+  /** Required by CDI for its client proxy. */
+  protected RejectionLog() {
+    this(InstantSource.system());
+  }
+
+  @Inject
+  public RejectionLog(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /** Records a rejection. */
+  public void recordRejection(Rejection what) {
+    line(what).ifPresent(LOG::warning);
+  }
+
+  /** Returns the line to log, or empty if one of this kind was logged less than a minute ago. */
+  synchronized Optional<String> line(Rejection what) {
+    Counter counter = counters.computeIfAbsent(what, sort -> new Counter());
+    Instant now = clock.instant();
+    counter.unlogged++;
+    if (now.isBefore(next(counter.lastLogged))) {
+      return Optional.empty();
+    }
+    long times = counter.unlogged;
+    counter.unlogged = 0;
+    counter.lastLogged = now;
+    return Optional.of(
+        what.words() + (times == 1 ? "." : ": " + times + " times since the last such line."));
+  }
+
+  private static Instant next(Instant lastLogged) {
+    return lastLogged.equals(Instant.MIN) ? lastLogged : lastLogged.plus(MIN_INTERVAL);
+  }
+}

@@ -1,4 +1,0 @@
-package org.candour.journal;
-
-/** The part of an entry that is hashed. */
-public record EntryContent(EntryMetadata stamp, JournalEvent what, Verdict verdict) {}

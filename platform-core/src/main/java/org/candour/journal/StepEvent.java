@@ -1,8 +1,0 @@
-package org.candour.journal;
-
-/** An event that concerns one step of a review. */
-public interface StepEvent {
-  String review();
-
-  String step();
-}

@@ -1,8 +1,0 @@
-/**
- * Journal entries, their events and verdicts, and the hash chain. May depend on the form and quorum
- * domain packages and their dependencies.
- */
-@NullMarked
-package org.candour.journal;
-
-import org.jspecify.annotations.NullMarked;

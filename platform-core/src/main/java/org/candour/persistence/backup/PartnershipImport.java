@@ -1,0 +1,268 @@
+package org.candour.persistence.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+import org.candour.application.files.FileKeyRewrapper;
+import org.candour.application.files.FileKeys;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.backup.TableCatalogue.Column;
+import org.candour.persistence.jpa.FailoverDataSource;
+import org.candour.persistence.sql.Sql;
+import org.candour.persistence.sql.SqlAttachmentIntegrityCheck;
+import org.candour.persistence.sql.SqlAuditTrailSnapshot;
+import org.candour.proof.AuditTrailVerifier;
+import org.candour.proof.ByteString;
+import org.candour.proof.TreeHeadDirectory;
+import org.candour.proof.VerificationKey;
+import org.candour.proof.VerificationReport;
+
+/**
+ * Imports a whole partnership into a database that does not have it. The import is atomic and
+ * commits only if the audit trail is intact.
+ */
+public final class PartnershipImport {
+  private static final int HEAD_BATCH_SIZE = 500;
+
+  private final Connection connection;
+  private final PartnershipArchiveReader file;
+  private final String partnership;
+
+  private PartnershipImport(
+      Connection connection, PartnershipArchiveReader file, String partnership) {
+    this.connection = connection;
+    this.file = file;
+    this.partnership = partnership;
+  }
+
+  /**
+   * Imports the file and prints the result.
+   *
+   * @param heads the directory with the external copy of the signed tree heads
+   * @return 0 on success, 2 on failure
+   */
+  public static String run(String url, String user, String password, String file, String heads) {
+    return run(url, user, password, file, heads, "");
+  }
+
+  /**
+   * Imports the file and re-encrypts the attachment keys with this installation's {@code
+   * candour.files.key}.
+   */
+  public static String run(
+      String url, String user, String password, String file, String heads, String filesKey) {
+    return Integer.toString(
+        run(
+            url,
+            user,
+            password,
+            Path.of(file),
+            new TreeHeadDirectory(Path.of(heads)),
+            Optional.of(filesKey).filter(key -> !key.isEmpty()).map(Path::of),
+            System.out));
+  }
+
+  private static int run(
+      String url,
+      String user,
+      String password,
+      Path path,
+      TreeHeadDirectory heads,
+      Optional<Path> filesKey,
+      PrintStream to) {
+    try (PartnershipArchiveReader file = PartnershipArchiveReader.open(path);
+        Connection connection = FailoverDataSource.connect(url, user, password)) {
+      file.check();
+      connection.setAutoCommit(false);
+      JsonNode about = file.metadata();
+      String partnership = about.path("partnership").asText();
+      PartnershipImport work = new PartnershipImport(connection, file, partnership);
+      work.checkImportable(about);
+      long rows = work.load();
+      if (filesKey.isPresent() && about.has(PartnershipArchiveFormat.FILES_KEY)) {
+        work.rewrapFileKeys(
+            about.path(PartnershipArchiveFormat.FILES_KEY).asText(), FileKeys.read(filesKey.get()));
+      }
+      work.verify(heads);
+      boolean sealed = work.verifySignature(about);
+      connection.commit();
+      work.copyHeads(heads);
+      to.println(about.path("name").asText() + " is here: " + rows + " rows.");
+      to.println(
+          sealed
+              ? "Everything in it is as it was exported, and its record as it was written."
+              : "Its record is as it was written. Names and addresses of people are not part of the"
+                  + " record, and could not be checked: this file has no seal by the key that signs"
+                  + " the record, as those of earlier releases. Have somebody look through the"
+                  + " people.");
+      to.println("Start the service, and everything opens as before.");
+      return 0;
+    } catch (ImportException e) {
+      to.println("Nothing was imported. " + e.getMessage());
+    } catch (SQLException | IOException | GeneralSecurityException | IllegalStateException e) {
+      to.println("Nothing was imported. The file does not fit this database: " + e.getMessage());
+    }
+    return 2;
+  }
+
+  private void checkImportable(JsonNode about) throws ImportException {
+    Sql sql = new Sql(connection);
+    int here = PartnershipExport.schemaVersion(sql);
+    if (about.path("format").asInt() != PartnershipArchiveFormat.FORMAT
+        || about.path("schema").asInt() > here) {
+      throw new ImportException(
+          "It was exported by a newer release than this one. Bring this installation up to date"
+              + " first.");
+    }
+    try {
+      new PartnershipId(partnership);
+    } catch (IllegalArgumentException e) {
+      throw new ImportException("It does not say whose it is.", e);
+    }
+    boolean open =
+        !sql.query(
+                "select partnership from partnership where partnership = ?",
+                row -> row.getString(1),
+                List.of(partnership))
+            .isEmpty();
+    if (open) {
+      throw new ImportException(
+          "The partnership “"
+              + partnership
+              + "” is on this installation already. An import never writes over one.");
+    }
+  }
+
+  /** Re-encrypts the file keys with the partnership's key on this installation. */
+  private void rewrapFileKeys(String before, FileKeys here) throws GeneralSecurityException {
+    Sql sql = new Sql(connection);
+    SecretKey exportedKey = new SecretKeySpec(HexFormat.of().parseHex(before), "AES");
+    SecretKey localKey = here.of(new PartnershipId(partnership));
+    Map<String, ByteString> keys = new TreeMap<>();
+    sql.query(
+        "select id, sealed_key from attached_file where partnership = ?"
+            + " and sealed_key is not null",
+        row -> keys.put(row.getString(1), ByteString.of(row.getBytes(2))),
+        List.of(partnership));
+    for (Map.Entry<String, ByteString> key : keys.entrySet()) {
+      sql.update(
+          "update attached_file set sealed_key = ? where partnership = ? and id = ?",
+          FileKeyRewrapper.of(key.getKey(), key.getValue(), exportedKey, localKey).array(),
+          partnership,
+          key.getKey());
+    }
+  }
+
+  private long load() throws ImportException, IOException, SQLException {
+    Map<String, List<Column>> tables = TableCatalogue.of(new Sql(connection)).columns();
+    Set<String> unknownTables = new TreeSet<>(file.tables());
+    unknownTables.removeAll(tables.keySet());
+    if (!unknownTables.isEmpty()) {
+      throw new ImportException(
+          "It holds rows that this release does not know: " + unknownTables + ".");
+    }
+    long rows = 0;
+    for (Map.Entry<String, List<Column>> table : tables.entrySet()) {
+      if (file.tables().contains(table.getKey())) {
+        rows += load(table.getKey(), table.getValue());
+      }
+    }
+    return rows;
+  }
+
+  private long load(String table, List<Column> all)
+      throws ImportException, IOException, SQLException {
+    long number = 0;
+    try (BufferedReader lines = file.lines(PartnershipArchiveFormat.rows(table))) {
+      String first = lines.readLine();
+      if (first == null) {
+        return 0;
+      }
+      // columns added since the export get their default value
+      Set<String> known = new TreeSet<>();
+      try (BufferedReader again = file.lines(PartnershipArchiveFormat.rows(table))) {
+        for (String line = again.readLine(); line != null; line = again.readLine()) {
+          RowJsonCodec.read(line).fieldNames().forEachRemaining(known::add);
+        }
+      }
+      List<Column> columns = all.stream().filter(c -> known.remove(c.name())).toList();
+      if (!known.isEmpty()) {
+        throw new ImportException(
+            "It holds what this release does not know of “" + table + "”: " + known + ".");
+      }
+      try (TableRowStreamer.BatchInserter into =
+          new TableRowStreamer(connection, table, columns).inserter()) {
+        for (String line = first; line != null; line = lines.readLine()) {
+          number++;
+          JsonNode row = RowJsonCodec.read(line);
+          if (!row.path(TableCatalogue.WHOSE).asText().equals(partnership)) {
+            throw new ImportException(
+                "It holds a row of another partnership: line " + number + " of “" + table + "”.");
+          }
+          into.add(row, line.length());
+        }
+        into.flush();
+      }
+    }
+    return number;
+  }
+
+  /**
+   * Verifies the audit trail, which detects tampering even if the manifest was altered to match.
+   */
+  private void verify(TreeHeadDirectory heads) throws ImportException, IOException {
+    VerificationReport checked =
+        AuditTrailVerifier.of(
+            new SqlAuditTrailSnapshot(new Sql(connection), new PartnershipId(partnership)),
+            heads.readExternalHeads(partnership));
+    checked =
+        new SqlAttachmentIntegrityCheck(new Sql(connection), new PartnershipId(partnership))
+            .appendTo(checked);
+    if (!checked.isIntact()) {
+      throw new ImportException(
+          "Its record is not as it was written:\n" + String.join("\n", checked.lines()));
+    }
+  }
+
+  /** Returns whether the archive's signature proves it unchanged since export. */
+  private boolean verifySignature(JsonNode about) throws ImportException, IOException {
+    List<VerificationKey> keys =
+        new SqlAuditTrailSnapshot(new Sql(connection), new PartnershipId(partnership)).keys();
+    ArchiveSignature.State seal = ArchiveSignature.of(about, file.manifest(), keys);
+    if (seal == ArchiveSignature.State.BROKEN) {
+      throw new ImportException(
+          "It was changed after it was exported, and so was its manifest. Its record is as it was"
+              + " written: what differs are names or addresses of people, or lists. Take the file"
+              + " as it was exported.");
+    }
+    return seal == ArchiveSignature.State.HOLDS;
+  }
+
+  /** Writes all signed tree heads to this installation's external store. */
+  private void copyHeads(TreeHeadDirectory heads) throws IOException {
+    SqlAuditTrailSnapshot holdings =
+        new SqlAuditTrailSnapshot(new Sql(connection), new PartnershipId(partnership));
+    List<VerificationKey> keys = holdings.keys();
+    if (!keys.isEmpty()) {
+      heads.synchronise(
+          partnership,
+          keys.get(keys.size() - 1),
+          keys,
+          counter -> holdings.heads(counter, HEAD_BATCH_SIZE));
+    }
+  }
+}

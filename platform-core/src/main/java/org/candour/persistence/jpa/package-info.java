@@ -1,0 +1,5 @@
+/** JPA entities, their composite keys, column converters and JDBC connection helpers. */
+@NullMarked
+package org.candour.persistence.jpa;
+
+import org.jspecify.annotations.NullMarked;

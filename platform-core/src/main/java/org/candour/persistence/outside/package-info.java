@@ -1,5 +1,0 @@
-/** Storage outside the database. Depends only on the store's interfaces and the JDK. */
-@NullMarked
-package org.candour.persistence.outside;
-
-import org.jspecify.annotations.NullMarked;

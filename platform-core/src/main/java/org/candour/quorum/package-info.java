@@ -1,8 +1,0 @@
-/**
- * Quorum and voting rules. Each rule type evaluates a meeting and explains the result. May depend
- * on the domain packages for bodies, criteria, tenancy, time and rules.
- */
-@NullMarked
-package org.candour.quorum;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package org.candour.quorum.vote;
-
-/** A voter's choice. */
-public enum Ballot {
-  AYE,
-  NO,
-  ABSTAIN
-}

@@ -1,8 +1,0 @@
-/**
- * Rule ids, citations, enforcement levels and reasons, which let every result cite the rule behind
- * it. Depends only on the JDK.
- */
-@NullMarked
-package org.candour.rule;
-
-import org.jspecify.annotations.NullMarked;

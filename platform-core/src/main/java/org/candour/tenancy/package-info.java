@@ -1,5 +1,0 @@
-/** Identifiers for the partnership (tenant) and the person. Depends only on the JDK. */
-@NullMarked
-package org.candour.tenancy;
-
-import org.jspecify.annotations.NullMarked;

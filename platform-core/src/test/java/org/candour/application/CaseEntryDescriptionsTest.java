@@ -1,0 +1,283 @@
+package org.candour.application;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.audittrail.ExportSummary;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.Caller;
+import org.candour.domain.body.Actor;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.Engine;
+import org.candour.engine.Northshire;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.text.CaseEntryFormatter;
+import org.candour.engine.text.FormattedEntry;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Each kind of case entry")
+class CaseEntryDescriptionsTest {
+  private static final Instant NOW = Instant.parse("2026-04-01T10:00:00Z");
+  private static final LocalDate DAY = LocalDate.of(2026, 4, 1);
+  private static final PersonId MO = new PersonId("mo");
+  private static final Map<String, Value> REASON = Map.of("reason", new Value.Text("So it is."));
+  private static final Map<String, Value> TEXT = Map.of("text", new Value.Text("Seen."));
+
+  private static final String SAID =
+      """
+      1 Case opened
+      2 Facts recorded
+      3 Referred: Rapid review | By Northshire Police.
+      4 Agencies asked for what they hold | Northshire Council, Northshire Police.
+      5 Return what you hold | Northshire Police: nothing held.
+      6 Meeting set for: What happens next | Review Panel, 1 April 2026.
+      7 Day set for: What happens next | 1 April 2026.
+      8 Date changed: Return what you hold | Now due by the end of 1 April 2026.
+      9 No agreement: What happens next | Review Panel, with Chief inspector. 0 for, 1 \
+      against, 0 abstained. 1 stood aside because of an interest.
+      10 Disagreement went up: What happens next | It came to the Chief Executive. Review \
+      Panel, with Chief inspector. 0 for, 1 against, 0 abstained. 1 stood aside because of \
+      an interest.
+      11 Disagreement settled: Learning exercise | Review Panel, with Chief inspector. 0 \
+      for, 1 against, 0 abstained. 1 stood aside because of an interest. \
+      Adopts the report in entry 7.
+      12 Decided: Learning exercise | Review Panel, with Chief inspector. 0 for, 1 \
+      against, 0 abstained. 1 stood aside because of an interest.
+      13 Scrutineer's answer: Agrees
+      14 Attendance corrected at the Review Panel
+      15 Entry 2 corrected | Corrected: The child died.
+      16 Entry 3 corrected | When it happened was wrong.
+      17 Entry 4 corrected | It never happened and is withdrawn.
+      18 Personal answers erased | What happened, in entry 3.
+      19 Scrutineer’s challenge
+      20 Challenge in entry 19 answered
+      21 Conflict of interest declared: Mo Field | The case is closed to them.
+      22 Conflict of interest ended: Mo Field
+      23 Declared: Mo Field
+      24 Mo Field asked to open the case
+      25 Mo Field may open the case | Up to and with 1 April 2026.
+      26 Request refused: Mo Field
+      27 May no longer open the case: Ash Ford
+      28 Agreed: Scrutineer's answer: Agrees | One member, for their part.
+      29 Agreed: more time for “Return what you hold”, until 1 April 2026 | One member, for \
+      their part.
+      30 Of the meeting in entry 12: “I was not there”
+      31 Meeting not held for: What happens next | Review Panel.
+      32 Opened by mistake | The case is NS-2.
+      33 Contact of Northshire Police: Mo Field
+      34 No longer answers for Northshire Police: Mo Field
+      35 Goes by version 2 of the policy from here on | What was judged before stays judged by the earlier version.
+      36 Agreed: Mo Field may open the case, until 1 April 2026 | One member, for their part.
+      37 New version of a file: Return what you hold, Northshire Police | It replaces the one in \
+      entry 4.
+      38 Reminded: Return what you hold | Northshire Police.
+      39 Asked for: Return what you hold | Northshire Police have until the end of 1 April 2026.
+      40 Recommendation 1 | From: What happens next.
+      41 Action 1 agreed | Northshire Police, by 1 April 2026. It answers recommendation 1.
+      42 Action 1 reported as done
+      43 Action 1 changed | Northshire Council, by 1 April 2026.
+      44 Action 1 accepted
+      45 Reminded of action 2, 10
+      46 Notice sent by mail: Return what you hold | To Mo Field. It counts as given once the \
+      mail has gone to all of them.
+      47 Return what you hold | The notice of entry 46 went by mail to everybody it goes to.
+      48 Put on hold | Nothing of it can be erased.
+      49 Hold lifted
+      50 Erased as past its time
+      """;
+
+  private static List<JournalEvent> events() {
+    Optional<Sitting> sitting = Optional.of(sitting());
+    return List.of(
+        new JournalEvent.CaseOpened("NS-1"),
+        new JournalEvent.FactsRecorded(Map.of("died", new Value.YesNo(false))),
+        new JournalEvent.ReviewOpened(
+            "r1", "rapid", "police", Map.of("summary", new Value.Text("A fall."))),
+        new JournalEvent.AgenciesNamed("r1", Set.of("police", "council")),
+        new JournalEvent.StepDone(
+            "r1", "returns", Optional.of("police"), Optional.of("nothing-held"), Map.of()),
+        new JournalEvent.SittingPlanned(
+            "r1", "what-next", "panel", "m1", "i1", new OnDate(DAY), Map.of()),
+        new JournalEvent.DayPlanned("r1", "what-next", new OnDate(DAY)),
+        new JournalEvent.Extended("r1", "returns", "NS-H-03", DAY, REASON),
+        new JournalEvent.DisagreementRaised("r1", "what-next", REASON, sitting),
+        new JournalEvent.DisagreementEscalated("r1", "what-next", 1, REASON, sitting),
+        new JournalEvent.DisagreementSettled(
+            "r1", "what-next", "exercise", Map.of(), sitting, Optional.of(7L)),
+        new JournalEvent.DecisionMade(
+            "r1", "what-next", "exercise", Map.of(), sitting, Optional.empty()),
+        new JournalEvent.EndorsementGiven("r1", "scrutiny", "agree", Map.of()),
+        new JournalEvent.AttendanceCorrected("r1", "what-next", "panel", "m1", "i1", sitting()),
+        new JournalEvent.Corrected(
+            2, "died", Map.of("died", new Value.YesNo(true), "why", new Value.Text("Misread."))),
+        new JournalEvent.Corrected(
+            3, "happened", Map.of("happened", new Value.Moment(new OnDate(DAY)))),
+        new JournalEvent.Corrected(4, "withdrawn", Map.of("withdrawn", new Value.YesNo(true))),
+        new JournalEvent.ValuesErased(
+            List.of(new JournalEvent.Erasure(3, "summary", "v1")), REASON),
+        new JournalEvent.ScrutinyNoted(JournalEvent.ScrutinyNoted.Note.CHALLENGE, TEXT),
+        new JournalEvent.ChallengeAnswered(19, TEXT),
+        new JournalEvent.ConflictDeclared(MO, REASON),
+        new JournalEvent.ConflictEnded(MO, REASON),
+        new JournalEvent.DeclarationsMade(MO, Set.of()),
+        new JournalEvent.AccessAsked(MO, REASON),
+        new JournalEvent.AccessGiven(MO, DAY, REASON),
+        new JournalEvent.AccessRefused(MO, REASON),
+        new JournalEvent.AccessEnded(new PersonId("ash"), REASON),
+        new JournalEvent.Agreed(
+            "r1", "scrutiny", JournalEvent.Agreed.Act.ENDORSE, "agree", Optional.empty(), Map.of()),
+        new JournalEvent.Agreed(
+            "r1", "returns", JournalEvent.Agreed.Act.EXTEND, "NS-H-03", Optional.of(DAY), REASON),
+        new JournalEvent.RecordAnswered(12, JournalEvent.RecordAnswered.Answer.NOT_THERE, Map.of()),
+        new JournalEvent.SittingCalledOff("r1", "what-next", "panel", "m1", "i1"),
+        new JournalEvent.CaseSetAside(Optional.of("NS-2"), REASON),
+        new JournalEvent.TakesPart("police", MO, true),
+        new JournalEvent.TakesPartNoLonger("police", MO),
+        new JournalEvent.GoesByVersion(2, Set.of("r1")),
+        new JournalEvent.AnswerAgreed(
+            MO, JournalEvent.AnswerAgreed.Reply.GIVE, Optional.of(DAY), REASON),
+        new JournalEvent.FileAttached(
+            Optional.of("r1"),
+            Optional.of("returns"),
+            Optional.of("police"),
+            new AttachedFile("f1", "application/pdf", 312, "00ff", Optional.of(4L)),
+            Map.of(AttachedFile.NAME, new Value.Text("Notes.pdf"))),
+        new JournalEvent.AgenciesAsked(
+            "r1", "returns", Set.of("police"), Optional.empty(), true, Map.of()),
+        new JournalEvent.AgenciesAsked(
+            "r1", "returns", Set.of("police"), Optional.of(DAY), false, REASON),
+        new JournalEvent.Recommended("recommendation-1", "r1", Optional.of("what-next"), Map.of()),
+        new JournalEvent.ActionAgreed(
+            "action-1",
+            "r1",
+            Optional.empty(),
+            Optional.of("recommendation-1"),
+            "police",
+            Optional.of(MO),
+            DAY,
+            Map.of()),
+        new JournalEvent.ActionReported(
+            "action-1", JournalEvent.ActionReported.Progress.DONE, Map.of()),
+        new JournalEvent.ActionChanged("action-1", "council", Optional.empty(), DAY, REASON),
+        new JournalEvent.ActionAnswered("action-1", true, Map.of()),
+        new JournalEvent.ActionsReminded(Set.of("action-10", "action-2")),
+        new JournalEvent.NoticeSent("r1", "returns", Set.of(MO)),
+        JournalEvent.StepDone.byMail("r1", "returns", 46),
+        new JournalEvent.HoldPlaced(Optional.empty(), Optional.empty(), REASON),
+        new JournalEvent.HoldLifted(Optional.empty(), Optional.empty(), REASON),
+        new JournalEvent.RetentionEnded(Optional.empty(), Optional.empty()));
+  }
+
+  private static Sitting sitting() {
+    Attendee chair =
+        Attendee.guest(
+            MO,
+            Optional.of("police"),
+            AttendanceClass.MEMBER,
+            MeetingMode.IN_ROOM,
+            "Chief inspector");
+    List<Vote> votes = List.of(new Vote(MO, "police", Ballot.NO));
+    return new Sitting("panel", "m1", "i1", 4, "00ff", Optional.of(MO), List.of(chair), votes, 1);
+  }
+
+  private static CaseView view() {
+    JournalSubject subject = JournalSubject.ofCase("case-1");
+    EntryMetadata stamp =
+        new EntryMetadata(
+            new OnDate(DAY), NOW, new Actor(MO, "Business Manager"), EntryBasis.REPORT, 1, 1);
+    EntryFlag mark =
+        new EntryFlag(EntryFlag.Kind.OVERRIDDEN, Optional.empty(), "The chair was away.");
+    List<JournalEntry> entries = new ArrayList<>();
+    for (JournalEvent event : events()) {
+      Verdict verdict = new Verdict(true, List.of(mark), Map.of());
+      entries.add(new JournalEntry(subject, entries.size() + 1L, stamp, event, verdict));
+    }
+    CaseFile caseFile =
+        new CaseFile(
+            subject,
+            entries.subList(0, 3),
+            new FrameworkHistory(List.of(Northshire.FIRST)),
+            new WorkingCalendar("england-and-wales", 1, Map.of(), LocalDate.of(2027, 12, 31)),
+            new Appointments(List.of()));
+    TenantUser who = new TenantUser(Northshire.FIRST.partnership(), MO);
+    return new CaseView(
+        new Caller(who, "Mo Field", List.of(), Set.of(), true, false, Northshire.FIRST),
+        "case-1",
+        "NS-1",
+        "A case",
+        Northshire.FIRST,
+        Engine.assess(caseFile, NOW, NOW),
+        entries,
+        List.of(),
+        Map.of("mo", "Mo Field", "ash", "Ash Ford"),
+        List.of(),
+        List.of(),
+        Set.of(),
+        Set.of(),
+        List.of(),
+        List.of(),
+        new CaseView.AccessManagement(false, 0),
+        "");
+  }
+
+  private static String line(FormattedEntry formattedEntry) {
+    String says =
+        formattedEntry.says().isEmpty() ? "" : " | " + String.join(" ", formattedEntry.says());
+    return formattedEntry.entry().place() + " " + formattedEntry.title() + says;
+  }
+
+  @Test
+  void has_a_description() {
+    CaseView view = view();
+    CaseEntryFormatter words = view.words();
+    List<String> lines = view.history().stream().map(e -> line(words.of(e))).toList();
+    assertEquals(SAID, String.join("\n", lines) + "\n");
+  }
+
+  @Test
+  void has_the_same_description_in_an_export_without_personal_names() {
+    CaseView view = view();
+    String export =
+        new ExportSummary(view, view.history(), Optional.empty(), Facts.none(), NOW).text();
+    for (JournalEntry entry : view.history()) {
+      String title =
+          view.words()
+              .title(entry)
+              .replace("Mo Field", "Business Manager")
+              .replace("Ash Ford", "Somebody");
+      assertTrue(export.contains(entry.place() + ". " + title + ", 1 April 2026, "), title);
+    }
+    assertTrue(export.contains("Reason given: The chair was away."), export);
+    assertFalse(export.contains("Mo Field") || export.contains("ash"), export);
+  }
+}

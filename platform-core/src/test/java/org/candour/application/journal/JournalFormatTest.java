@@ -1,0 +1,357 @@
+package org.candour.application.journal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.body.Actor;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.ChairTurn;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.SeatTerms;
+import org.candour.domain.body.appointment.Deputises;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.Answer;
+import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryContent;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalEvent.*;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.OnDate;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("The bytes of an entry")
+class JournalFormatTest {
+  private static final AtInstant NOW = new AtInstant(Instant.parse("2026-03-02T09:15:00.123456Z"));
+  private static final PersonId MO = new PersonId("mo");
+  private static final Map<String, Value> ANSWERS =
+      Map.of(
+          "yes", new Value.YesNo(true),
+          "choice", new Value.Choice("one"),
+          "day", new Value.Moment(new OnDate(LocalDate.of(2026, 3, 2))),
+          "moment", new Value.Moment(NOW),
+          "whole", new Value.Whole(3),
+          "nobody-knows", new Value.NotKnown(),
+          "none", new Value.Nil(),
+          "group",
+              new Value.Rows(
+                  List.of(
+                      Map.of(
+                          "born", new Value.Moment(new OnDate(LocalDate.of(2019, 3, 4))),
+                          "kin", new Value.Choice("mother")),
+                      Map.of("born", new Value.NotKnown()))));
+  private static final Sitting SITTING =
+      new Sitting(
+          "panel",
+          "m1",
+          "i1",
+          4,
+          "00ff",
+          Optional.of(MO),
+          List.of(
+              new Attendee(
+                  MO,
+                  Optional.of("police"),
+                  Set.of("police"),
+                  Set.of("inspector"),
+                  Optional.of("seat"),
+                  Set.of("tag"),
+                  AttendanceClass.MEMBER,
+                  MeetingMode.REMOTE,
+                  "Inspector",
+                  new SeatTerms("Seat", Optional.of("police"), 1, true, true))),
+          List.of(new Vote(MO, "seat", Ballot.NO)),
+          1);
+
+  private static final AttachedFile FILE =
+      new AttachedFile("f1", "application/pdf", 312, "00ff", Optional.of(4L));
+
+  static Stream<JournalEvent> everyKind() {
+    return Stream.of(
+        new CaseOpened("NS-2026-0001"),
+        new FactsRecorded(ANSWERS),
+        new ReviewOpened("review-1", "rapid", "police", ANSWERS),
+        new AgenciesNamed("review-1", Set.of("police")),
+        new StepDone("review-1", "returns", Optional.of("police"), Optional.empty(), ANSWERS),
+        new SittingPlanned("review-1", "decide", "panel", "m1", "i1", NOW, Map.of()),
+        new DayPlanned("review-1", "publish", NOW),
+        new DecisionMade(
+            "review-1", "decide", "review", ANSWERS, Optional.of(SITTING), Optional.of(7L)),
+        new EndorsementGiven("review-1", "scrutiny", "challenge", ANSWERS),
+        new Extended("review-1", "decide", "NS-H-1", LocalDate.of(2026, 4, 1), ANSWERS),
+        new DisagreementRaised("review-1", "decide", ANSWERS, Optional.of(SITTING)),
+        new DisagreementEscalated("review-1", "decide", 2, ANSWERS, Optional.of(SITTING)),
+        new DisagreementSettled(
+            "review-1", "decide", "review", ANSWERS, Optional.of(SITTING), Optional.of(7L)),
+        new Corrected(3, "died", ANSWERS),
+        new ValuesErased(List.of(new Erasure(2, "name", "v1")), ANSWERS),
+        new ScrutinyNoted(ScrutinyNoted.Note.CHALLENGE, ANSWERS),
+        new ChallengeAnswered(4, ANSWERS),
+        new AttendanceCorrected("review-1", "decide", "panel", "m1", "i1", SITTING),
+        new Agreed(
+            "review-1", "decide", Agreed.Act.EXTEND, "NS-H-1", Optional.of(NOW.day()), ANSWERS),
+        new RecordAnswered(7, RecordAnswered.Answer.NOT_THERE, ANSWERS),
+        new SittingCalledOff("review-1", "decide", "panel", "m1", "i1"),
+        new CaseSetAside(Optional.of("NS-2026-0001"), ANSWERS),
+        new GoesByVersion(3, Set.of("review-1")),
+        new JournalEvent.FileAttached(
+            Optional.of("review-1"), Optional.of("returns"), Optional.of("police"), FILE, ANSWERS),
+        new JournalEvent.MeetingFileAttached("m1", FILE, ANSWERS),
+        new JournalEvent.AgenciesAsked(
+            "review-1",
+            "returns",
+            Set.of("police"),
+            Optional.of(LocalDate.of(2026, 4, 1)),
+            false,
+            ANSWERS),
+        new Recommended("recommendation-1", "review-1", Optional.of("returns"), ANSWERS),
+        new ActionAgreed(
+            "action-1",
+            "review-1",
+            Optional.of("returns"),
+            Optional.of("recommendation-1"),
+            "police",
+            Optional.of(MO),
+            LocalDate.of(2026, 4, 1),
+            ANSWERS),
+        new ActionReported("action-1", ActionReported.Progress.DONE, ANSWERS),
+        new ActionChanged(
+            "action-1", "police", Optional.empty(), LocalDate.of(2026, 4, 1), ANSWERS),
+        new ActionsReminded(Set.of("action-1")),
+        new JournalEvent.NoticeSent("review-1", "notice", Set.of(MO)),
+        new ActionAnswered("action-1", true, ANSWERS),
+        new JournalEvent.ProgramTold("c1", "cases.example.org", Set.of("case-referred"), true),
+        new DatabaseRestored("r1", NOW.instant(), 4, 7, "00ff"),
+        new TakesPart("police", MO, true),
+        new TakesPartNoLonger("police", MO),
+        new ConflictDeclared(MO, ANSWERS),
+        new ConflictEnded(MO, ANSWERS),
+        new DeclarationsMade(MO, Set.of("no-conflict")),
+        new AccessAsked(MO, ANSWERS),
+        new AccessGiven(MO, LocalDate.of(2026, 4, 1), ANSWERS),
+        new AccessRefused(MO, ANSWERS),
+        new AccessEnded(MO, ANSWERS),
+        new JournalEvent.AnswerAgreed(
+            MO,
+            JournalEvent.AnswerAgreed.Reply.GIVE,
+            Optional.of(LocalDate.of(2026, 4, 1)),
+            ANSWERS),
+        new Invited("m1", "i1", MO),
+        new InvitationEnded("m1", "i1", MO),
+        new MeetingCalled("m1", NOW, MeetingMode.IN_ROOM),
+        new MeetingMoved("m1", NOW),
+        new MeetingCalledOff("m1", ANSWERS),
+        new MeetingLinked("m1", ANSWERS),
+        new MeetingAnswered("m1", MO, false, Optional.of(MO)),
+        new MinutesSent("m1", MO, ANSWERS),
+        new MinutesAnswered("m1", 4, "00ff", true, ANSWERS),
+        new ItemListed("m1", "i1", "case", "review-1", "decide"),
+        new Arrived(
+            "m1",
+            MO,
+            Optional.of("police"),
+            Optional.empty(),
+            AttendanceClass.DEPUTY,
+            MeetingMode.IN_ROOM),
+        new Departed("m1", MO),
+        new ChairTaken("m1", MO),
+        new InterestDeclared("m1", "i1", MO),
+        new ItemConcluded("m1", "i1", "review"),
+        new DutyDone("audit", ANSWERS),
+        new PersonNamed(MO, ANSWERS),
+        new JournalEvent.PersonInvited(new PersonId("invited 1")),
+        new JournalEvent.InvitationAccepted(new PersonId("invited 1"), MO),
+        new JournalEvent.InvitationWithdrawn(new PersonId("invited 1")),
+        new JournalEvent.AccountConfirmationRequested(new PersonId("invited 1"), MO, true, ANSWERS),
+        new JournalEvent.AccountConfirmed(7),
+        new JournalEvent.AccountDeclined(7),
+        new JournalEvent.HowToReach(MO, ANSWERS),
+        new Appointed(
+            "a1",
+            MO,
+            "police",
+            new HoldsSeat("panel", "seat"),
+            LocalDate.of(2026, 4, 1),
+            Optional.of(LocalDate.of(2027, 3, 31)),
+            ANSWERS),
+        new AppointmentEnded(
+            "a1", LocalDate.of(2026, 9, 1), true, AppointmentEnded.Because.LEFT, ANSWERS),
+        new SampleDrawn(
+            "48213377",
+            2,
+            Optional.of("rapid review"),
+            LocalDate.of(2026, 1, 1),
+            LocalDate.of(2026, 3, 31),
+            5,
+            "00ff",
+            List.of("NS-2026-0003", "NS-2026-0001")),
+        new PolicySent(3, LocalDate.of(2026, 4, 1), "00ff", Set.of(MO)),
+        new PolicyApproved(3, "00ff"),
+        new PolicyReturned(3, "00ff", ANSWERS),
+        new PolicyWithdrawn(3, "00ff", ANSWERS),
+        new ReadingConfirmed("NS-H-1", "Working days"),
+        new DaysClosed(LocalDate.of(2026, 12, 24), LocalDate.of(2026, 12, 31), "Staff training"),
+        new JournalEvent.HoldPlaced(Optional.of("m1"), Optional.empty(), ANSWERS),
+        new JournalEvent.HoldLifted(Optional.empty(), Optional.of(new PersonId("mo")), ANSWERS),
+        new JournalEvent.RetentionEnded(Optional.empty(), Optional.empty()),
+        new DaysOpened(7, false, ANSWERS),
+        new DaysAnswered(8, true, ANSWERS));
+  }
+
+  @Test
+  void cover_everything_an_entry_can_contain() {
+    for (Holding holding :
+        List.of(
+            new HoldsPost("inspector"),
+            new HoldsSeat("panel", "seat"),
+            new Deputises("panel", "seat"),
+            new WorksFor("police"))) {
+      EntryContent content =
+          content(
+              new Appointed(
+                  "a1",
+                  MO,
+                  "police",
+                  holding,
+                  LocalDate.of(2026, 4, 1),
+                  Optional.empty(),
+                  Map.of()));
+      assertEquals(content, JournalFormat.read(JournalFormat.write(content), JournalFormat.NUMBER));
+    }
+  }
+
+  private static EntryContent content(JournalEvent event) {
+    Verdict verdict =
+        new Verdict(
+            false,
+            List.of(
+                new EntryFlag(
+                    EntryFlag.Kind.LATE, Optional.of("NS-H-1"), "Done after it was due.")),
+            Map.of(
+                "NS-E-1",
+                new Finding(
+                    "all of these",
+                    Answer.NOT_KNOWN,
+                    List.of(new Finding("The child died", Answer.NOT_KNOWN, List.of())))));
+    return new EntryContent(
+        new EntryMetadata(
+            NOW, NOW.instant(), new Actor(MO, "Business manager"), EntryBasis.REPORT, 4, 2),
+        event,
+        verdict);
+  }
+
+  @Test
+  void of_a_sitting_include_seat_holder_counts_only_when_given() {
+    Sitting sitting =
+        new Sitting(
+            "panel",
+            "m1",
+            "i1",
+            4,
+            "00ff",
+            Optional.of(MO),
+            List.of(),
+            List.of(),
+            0,
+            Map.of("seat", 2),
+            Set.of(ChairTurn.ofPost("head")));
+    EntryContent with =
+        content(new AttendanceCorrected("review-1", "decide", "panel", "m1", "i1", sitting));
+    EntryContent without =
+        content(new AttendanceCorrected("review-1", "decide", "panel", "m1", "i1", SITTING));
+    assertEquals(with, JournalFormat.read(JournalFormat.write(with), JournalFormat.NUMBER));
+    assertTrue(text(with).contains("\"filled\":{\"seat\":2}"));
+    assertFalse(text(without).contains("filled"));
+  }
+
+  private static String text(EntryContent content) {
+    return new String(JournalFormat.write(content), java.nio.charset.StandardCharsets.UTF_8);
+  }
+
+  @ParameterizedTest
+  @MethodSource("everyKind")
+  void read_back_as_they_were_written(JournalEvent event) {
+    EntryContent content = content(event);
+    assertEquals(content, JournalFormat.read(JournalFormat.write(content), JournalFormat.NUMBER));
+  }
+
+  /** Covers the stored form that has no meeting field. */
+  @Test
+  void of_a_disagreement_without_a_meeting_field_read_as_having_no_meeting() {
+    for (JournalEvent event :
+        List.of(
+            new DisagreementEscalated("review-1", "decide", 2, Map.of(), Optional.empty()),
+            new DisagreementSettled(
+                "review-1", "decide", "review", Map.of(), Optional.empty(), Optional.empty()))) {
+      EntryContent content = content(event);
+      String older = text(content).replace(",\"sitting\":null", "").replace(",\"adopts\":null", "");
+      assertFalse(older.contains("sitting") || older.contains("adopts"), older);
+      byte[] stored = older.getBytes(StandardCharsets.UTF_8);
+      assertEquals(content, JournalFormat.read(stored, JournalFormat.NUMBER));
+    }
+  }
+
+  @Test
+  void are_known_for_every_kind_of_entry() {
+    Set<Class<?>> tried = everyKind().map(Object::getClass).collect(Collectors.toSet());
+    assertEquals(Set.copyOf(Arrays.asList(JournalEvent.class.getPermittedSubclasses())), tried);
+  }
+
+  @Test
+  void of_a_format_that_is_not_known_are_refused() {
+    byte[] written = JournalFormat.write(content(new CaseOpened("NS-2026-0001")));
+    assertThrows(IllegalArgumentException.class, () -> JournalFormat.read(written, 2));
+  }
+
+  @Nested
+  class Of_a_personal_value {
+    @Test
+    void contain_its_salted_hash_and_not_its_content() {
+      Value personal = new Value.Personal("v1", "abcd", new Value.Text("Invented Name"));
+      String written =
+          new String(
+              JournalFormat.write(content(new FactsRecorded(Map.of("name", personal)))),
+              StandardCharsets.UTF_8);
+      assertTrue(written.contains("abcd"));
+      assertFalse(written.contains("Invented Name"));
+    }
+
+    @Test
+    void read_back_as_erased_until_the_value_is_restored() {
+      Value personal = new Value.Personal("v1", "abcd", new Value.Text("Invented Name"));
+      byte[] written = JournalFormat.write(content(new FactsRecorded(Map.of("name", personal))));
+      assertEquals(
+          new Value.Erased(),
+          JournalFormat.read(written, JournalFormat.NUMBER).what().answers().get("name").open());
+    }
+  }
+}

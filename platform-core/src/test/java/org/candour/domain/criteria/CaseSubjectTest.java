@@ -1,0 +1,106 @@
+package org.candour.domain.criteria;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.time.OnDate;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The subject of a case")
+class CaseSubjectTest {
+  private static final Value BORN = new Value.Moment(new OnDate(LocalDate.of(2019, 5, 14)));
+
+  private static CaseSubject of(String fact, String name) {
+    return CaseSubject.of(new Facts(Map.of(fact, new Value.Text(name), "born", BORN)));
+  }
+
+  @Test
+  void is_derived_from_the_name_and_birth_date_facts() {
+    for (String fact : List.of("name", "child-name", "name-of-the-adult", "also-known-as")) {
+      assertEquals("Zoë O’Brien, born 14 May 2019", of(fact, "Zoë O’Brien").words(), fact);
+    }
+    assertEquals("", of("course-name", "Neglect").words());
+    assertEquals("", of("child-name", " ").words());
+    assertEquals(
+        List.of("Jo Li", "Jojo"),
+        CaseSubject.of(
+                new Facts(
+                    Map.of(
+                        "also-known-as", new Value.Text("Jojo"),
+                        "child-name", new Value.Text("Jo Li"))))
+            .names());
+  }
+
+  @Test
+  void is_gone_once_it_was_erased() {
+    assertEquals(
+        CaseSubject.unknown(), CaseSubject.of(new Facts(Map.of("child-name", new Value.Erased()))));
+  }
+
+  @Test
+  void has_initials_of_each_part_of_the_name() {
+    assertEquals("ZO", of("name", "Zoë O’Brien").initials());
+    assertEquals("ÅSJ", of("name", "åsa Smith-Jones").initials());
+    assertEquals("", of("name", "?").initials());
+    assertEquals("", CaseSubject.unknown().initials());
+  }
+
+  @Test
+  void round_trips_through_storage() {
+    for (CaseSubject who :
+        List.of(
+            of("name", "Zoë O’Brien"),
+            CaseSubject.unknown(),
+            new CaseSubject(List.of("A", "B"), Optional.empty()),
+            new CaseSubject(List.of(), Optional.of("2019")))) {
+      assertEquals(who, CaseSubject.parse(who.serialise()));
+    }
+  }
+
+  @Test
+  void matches_regardless_of_accents_and_name_order() {
+    CaseSubject who = of("name", "Zoë O’Brien-Łukasz");
+    for (String typed :
+        List.of(
+            "zoe obrien",
+            "O'BRIEN, Zoë",
+            "Łuk zo",
+            "lukasz",
+            "obrien lukasz",
+            "o’brien",
+            "o brien",
+            "obrienlukasz")) {
+      assertTrue(who.matchesName(SearchNormaliser.terms(typed)), typed);
+    }
+    for (String typed : List.of("brien zoe", "zoe smith", "rien")) {
+      assertFalse(who.matchesName(SearchNormaliser.terms(typed)), typed);
+    }
+    for (String typed : List.of("zoe obrein", "lucasz", "o'brienn")) {
+      assertFalse(who.matchesName(SearchNormaliser.terms(typed)), typed);
+      assertTrue(who.matchesNameFuzzily(SearchNormaliser.terms(typed)), typed);
+    }
+    for (String typed : List.of("joe obrien", "zoe obrains", "luke")) {
+      assertFalse(who.matchesNameFuzzily(SearchNormaliser.terms(typed)), typed);
+    }
+  }
+
+  @Test
+  void is_a_possible_match_unless_the_birth_dates_differ() {
+    CaseSubject who = of("name", "Zoë O’Brien");
+    assertTrue(who.mayBeSamePerson(of("child-name", "zoe obrien")));
+    assertTrue(who.mayBeSamePerson(new CaseSubject(List.of("Zoe O'Brien"), Optional.empty())));
+    assertFalse(who.mayBeSamePerson(new CaseSubject(List.of("Zoe O'Brien"), Optional.of("2018"))));
+    assertFalse(who.mayBeSamePerson(of("name", "Zoe Brown")));
+    assertTrue(who.mayBeSamePerson(of("name", "O'Brien, Zoe Marie")));
+    assertTrue(who.mayBeSamePerson(of("name", "Zoe O'Brein")), "born on the same day");
+    assertFalse(who.mayBeSamePerson(new CaseSubject(List.of("Zoe O'Brein"), Optional.empty())));
+    assertFalse(who.mayBeSamePerson(new CaseSubject(List.of("Zoe"), Optional.empty())));
+    assertFalse(CaseSubject.unknown().mayBeSamePerson(CaseSubject.unknown()));
+  }
+}

@@ -1,0 +1,140 @@
+package org.candour.domain.quorum;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.SeatTerms;
+import org.candour.domain.tenancy.PersonId;
+
+/**
+ * Factory methods for test attendees. By default an attendee is a member in their own agency's
+ * seat.
+ */
+public final class AttendeeFixtures {
+  private AttendeeFixtures() {}
+
+  /** Creates a member who attends in person, in their agency's one-place seat. */
+  static Attendee member(String agency, String... agencyTags) {
+    return new Attendee(
+        new PersonId(agency + "-member"),
+        Optional.of(agency),
+        Set.of(agencyTags),
+        Set.of(),
+        Optional.of(agency),
+        Set.of(),
+        AttendanceClass.MEMBER,
+        MeetingMode.IN_ROOM,
+        "Member of " + agency,
+        new SeatTerms(agency, Optional.of(agency), 1, true, true));
+  }
+
+  public static Attendee inSeat(String seat, String... seatTags) {
+    Attendee attendee = member(seat);
+    return new Attendee(
+        attendee.person(),
+        attendee.agency(),
+        attendee.agencyTags(),
+        attendee.posts(),
+        attendee.seat(),
+        Set.of(seatTags),
+        attendee.as(),
+        attendee.mode(),
+        attendee.shownAs(),
+        attendee.terms());
+  }
+
+  public static Attendee guest(String name, AttendanceClass as) {
+    return Attendee.guest(new PersonId(name), Optional.empty(), as, MeetingMode.IN_ROOM, name);
+  }
+
+  public static Attendee named(String name, Attendee attendee) {
+    return with(attendee, new PersonId(name), name, attendee.as(), attendee.mode());
+  }
+
+  public static Attendee deputyOf(Attendee member) {
+    String name = "Deputy of " + member.shownAs();
+    return with(member, new PersonId(name), name, AttendanceClass.DEPUTY, member.mode());
+  }
+
+  public static Attendee remote(Attendee attendee) {
+    return with(attendee, attendee.person(), attendee.shownAs(), attendee.as(), MeetingMode.REMOTE);
+  }
+
+  static Attendee holding(String post, Attendee attendee) {
+    return new Attendee(
+        attendee.person(),
+        attendee.agency(),
+        attendee.agencyTags(),
+        Set.of(post),
+        attendee.seat(),
+        attendee.seatTags(),
+        attendee.as(),
+        attendee.mode(),
+        attendee.shownAs(),
+        attendee.terms());
+  }
+
+  /** Copies the attendee with different seat terms. */
+  public static Attendee onTerms(Attendee attendee, int places, boolean counts, boolean votes) {
+    return terms(
+        attendee,
+        new SeatTerms(attendee.terms().name(), attendee.terms().agency(), places, counts, votes));
+  }
+
+  /** Copies the attendee as a proxy sent by another agency. */
+  static Attendee proxyFrom(String agency, Attendee attendee) {
+    return new Attendee(
+        new PersonId(agency + "-proxy"),
+        Optional.of(agency),
+        Set.of(),
+        attendee.posts(),
+        attendee.seat(),
+        attendee.seatTags(),
+        AttendanceClass.DEPUTY,
+        attendee.mode(),
+        "Proxy from " + agency,
+        attendee.terms());
+  }
+
+  static List<Attendee> together(Stream<Attendee> attendees, Stream<Attendee> others) {
+    return Stream.concat(attendees, others).toList();
+  }
+
+  /** Creates this many members, each in a separate seat. */
+  static Stream<Attendee> members(int count, String name, String... seatTags) {
+    return Stream.iterate(1, i -> i + 1).limit(count).map(i -> inSeat(name + " " + i, seatTags));
+  }
+
+  private static Attendee with(
+      Attendee attendee, PersonId person, String name, AttendanceClass as, MeetingMode mode) {
+    return new Attendee(
+        person,
+        attendee.agency(),
+        attendee.agencyTags(),
+        attendee.posts(),
+        attendee.seat(),
+        attendee.seatTags(),
+        as,
+        mode,
+        name,
+        attendee.terms());
+  }
+
+  private static Attendee terms(Attendee attendee, SeatTerms terms) {
+    return new Attendee(
+        attendee.person(),
+        attendee.agency(),
+        attendee.agencyTags(),
+        attendee.posts(),
+        attendee.seat(),
+        attendee.seatTags(),
+        attendee.as(),
+        attendee.mode(),
+        attendee.shownAs(),
+        terms);
+  }
+}

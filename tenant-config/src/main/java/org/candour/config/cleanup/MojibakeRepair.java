@@ -1,0 +1,78 @@
+package org.candour.config.cleanup;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.error.SourceLocation;
+import org.candour.config.yaml.LineIndex;
+
+/**
+ * Repairs mojibake: UTF-8 that was read as Windows-1252, once or several times, such as "â€™" for
+ * an apostrophe. Each repaired line produces a warning.
+ */
+final class MojibakeRepair {
+  private static final Charset WINDOWS = Charset.forName("windows-1252");
+  private static final String SECOND = "[\u0080-\u00BF€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]";
+
+  /** Matches only sequences that do not occur naturally in English or Welsh. */
+  private static final Pattern MOJIBAKE =
+      Pattern.compile(
+          "[ÂÃ]" + SECOND + "|[ÄÅ][\u00A1-\u00BF]|â" + SECOND + "{2}|â€|ðŸ" + SECOND + "{2}");
+
+  private static final int MAX_PASSES = 3;
+
+  private MojibakeRepair() {}
+
+  static String repair(String text, ErrorCollector defects) {
+    String now = text;
+    for (int times = 0; times < MAX_PASSES && MOJIBAKE.matcher(now).find(); times++) {
+      now = MOJIBAKE.matcher(now).replaceAll(found -> Matcher.quoteReplacement(decode(found)));
+    }
+    if (!now.equals(text)) {
+      reportRepairs(new LineIndex(text), new LineIndex(now), defects);
+    }
+    return now;
+  }
+
+  /** Warns about the first repaired word on each line. */
+  private static void reportRepairs(LineIndex before, LineIndex after, ErrorCollector defects) {
+    for (int line = 1; line <= before.count(); line++) {
+      String was = before.line(line);
+      String is = after.line(line);
+      int at = 0;
+      while (at < Math.min(was.length(), is.length()) && was.charAt(at) == is.charAt(at)) {
+        at++;
+      }
+      if (at < was.length()) {
+        int from = was.lastIndexOf(' ', at) + 1;
+        SourceLocation place = new SourceLocation("", line, was.codePointCount(0, from) + 1);
+        defects.add(place, Kind.GARBLED, word(was, from), word(is, from));
+      }
+    }
+  }
+
+  private static String word(String line, int from) {
+    int end = line.indexOf(' ', from);
+    return line.substring(from, end < 0 ? line.length() : end);
+  }
+
+  private static String decode(MatchResult found) {
+    String sequence = found.group();
+    if (sequence.equals("â€")) {
+      return "”"; // Its last byte is undefined in Windows-1252 and was lost.
+    }
+    byte[] bytes = new byte[sequence.length()];
+    for (int i = 0; i < sequence.length(); i++) {
+      char character = sequence.charAt(i);
+      bytes[i] =
+          character < 0x100 ? (byte) character : String.valueOf(character).getBytes(WINDOWS)[0];
+    }
+    String meant = new String(bytes, StandardCharsets.UTF_8);
+    boolean text = meant.codePoints().allMatch(c -> c >= 0xA0 && c != 0xFFFD);
+    return text ? meant : sequence;
+  }
+}

@@ -1,0 +1,168 @@
+package org.candour.config.cli;
+
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.candour.config.UploadContext;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.config.cleanup.SavedTextCleaner;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.example.ExampleResult;
+import org.candour.config.example.ExampleSuite;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.published.DraftPolicies;
+import org.candour.domain.framework.Framework;
+
+/**
+ * The subcommands that need no server. Errors are printed in compiler style, as {@code
+ * file:line:column}.
+ */
+record LocalPolicyCommands(PrintStream to) {
+  /** The default examples file, in the same directory as the policy. */
+  private static final String DEFAULT_EXAMPLES_FILE = "examples.yaml";
+
+  int check(CliArguments given) {
+    Optional<ValidPolicy> sound = loadWithExamples(given.file(0), given.examples());
+    sound.ifPresent(validPolicy -> to.println("Nothing is wrong with " + given.file(0) + "."));
+    return sound.isPresent() ? PolicyCommand.FINE : PolicyCommand.AGAINST;
+  }
+
+  int examples(CliArguments given) {
+    Path file = given.file(0);
+    Path beside = file.resolveSibling(DEFAULT_EXAMPLES_FILE);
+    Optional<Path> examples =
+        given.examples().or(() -> Optional.of(beside).filter(Files::isRegularFile));
+    Optional<ValidPolicy> sound = loadWithExamples(file, examples);
+    if (sound.isEmpty()) {
+      return PolicyCommand.AGAINST;
+    }
+    Framework framework = sound.get().framework();
+    List<ExampleResult> all =
+        sound.get().examples().run(framework, BankHolidays.of(framework.bankHolidays()));
+    if (all.isEmpty()) {
+      to.println(
+          "There are no examples, neither below “examples” in "
+              + file
+              + " nor in "
+              + examples.orElse(beside)
+              + ". Write some there, or name another file with --examples.");
+      return PolicyCommand.UNDONE;
+    }
+    List<ExampleResult> failing = all.stream().filter(result -> !result.passed()).toList();
+    failing.forEach(result -> to.println(result.summary()));
+    to.println(all.size() - failing.size() + " of " + all.size() + " examples hold.");
+    return failing.isEmpty() ? PolicyCommand.FINE : PolicyCommand.AGAINST;
+  }
+
+  int compare(CliArguments given) {
+    Path was = given.file(0);
+    Path is = given.file(1);
+    boolean wasSound = loadIfValid(was).isPresent();
+    boolean sound = loadIfValid(is).isPresent() && wasSound;
+    Optional<String> before = said(was);
+    Optional<String> now = said(is);
+    if (before.isEmpty() || now.isEmpty()) {
+      to.println("They can be compared once this is mended.");
+      return PolicyCommand.AGAINST;
+    }
+    if (!sound) {
+      to.println("Mend this first. Until then, what they say is told as far as it can be read:");
+    }
+    print(DraftPolicies.between(before.get(), now.get()));
+    return sound ? PolicyCommand.FINE : PolicyCommand.AGAINST;
+  }
+
+  /** Reads a policy's text; empty if it cannot be rendered as sentences. */
+  private static Optional<String> said(Path file) {
+    return SavedTextCleaner.decode(CliArguments.bytes(file), new ErrorCollector())
+        .filter(text -> ParsedDraft.policy(text, UploadContext.unknown()).isPresent());
+  }
+
+  private void print(List<ChangedSentence> changes) {
+    String chapter = "";
+    for (ChangedSentence changedSentence : changes) {
+      if (!changedSentence.chapter().equals(chapter)) {
+        chapter = changedSentence.chapter();
+        to.println(chapter);
+      }
+      said("-", changedSentence.was());
+      said("+", changedSentence.is());
+    }
+    if (changes.isEmpty()) {
+      to.println("They say the same.");
+    }
+  }
+
+  private void said(String sign, String sentence) {
+    if (!sentence.isEmpty()) {
+      to.println("  " + sign + " " + sentence);
+    }
+  }
+
+  /**
+   * Loads the policy. If it or its examples have validation errors, prints them and returns empty.
+   */
+  Optional<Framework> loadIfValid(Path file, Optional<Path> examples) {
+    Optional<Framework> sound = loadIfValid(file);
+    if (sound.isEmpty() || examples.isEmpty()) {
+      return sound;
+    }
+    FrameworkReadResult beside =
+        new FrameworkReader().examples(sound.get(), CliArguments.bytes(examples.get()));
+    beside.defects().forEach(defect -> print(examples.get(), "", defect));
+    return beside.framework();
+  }
+
+  private Optional<Framework> loadIfValid(Path file) {
+    FrameworkReadResult read = new FrameworkReader().read(CliArguments.bytes(file));
+    read.defects().forEach(defect -> print(file, "", defect));
+    return read.framework();
+  }
+
+  /** A valid policy with all its examples. */
+  private record ValidPolicy(Framework framework, ExampleSuite examples) {}
+
+  /** Loads the policy and its examples, printing errors and warnings. Empty if there are errors. */
+  private Optional<ValidPolicy> loadWithExamples(Path file, Optional<Path> examples) {
+    FrameworkReadResult read = new FrameworkReader().read(CliArguments.bytes(file));
+    print(file, read);
+    if (read.framework().isEmpty()) {
+      return Optional.empty();
+    }
+    Framework framework = read.framework().get();
+    if (examples.isEmpty()) {
+      return Optional.of(new ValidPolicy(framework, read.examples()));
+    }
+    FrameworkReadResult beside =
+        new FrameworkReader().examples(framework, CliArguments.bytes(examples.get()));
+    print(examples.get(), beside);
+    return beside
+        .framework()
+        .map(version -> new ValidPolicy(framework, read.examples().and(beside.examples())));
+  }
+
+  private void print(Path file, FrameworkReadResult read) {
+    read.defects().forEach(defect -> print(file, "", defect));
+    read.warnings().forEach(defect -> print(file, "to be looked at: ", defect));
+  }
+
+  private void print(Path file, String kind, FrameworkError defect) {
+    to.println(
+        file
+            + ":"
+            + defect.place().line()
+            + ":"
+            + defect.place().column()
+            + ": "
+            + kind
+            + defect.message()
+            + " "
+            + defect.suggestedFix());
+  }
+}

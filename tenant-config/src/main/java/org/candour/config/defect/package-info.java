@@ -1,8 +1,0 @@
-/**
- * Validation errors in a framework, with their locations, messages and suggested fixes. Depends
- * only on the JDK and the core's rule types.
- */
-@NullMarked
-package org.candour.config.defect;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package org.candour.config.lint;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+
+/**
+ * Reports a chronology field outside a step that agencies answer, the only place where a chronology
+ * can be written.
+ */
+final class ChronologyFieldCheck implements SemanticChecks.Check {
+  @Override
+  public Stream<Violation> of(Framework framework) {
+    return Stream.of(
+            in("facts.", framework.facts().values()),
+            in("appointment asks.", framework.appointmentAsks().values()),
+            framework.reviews().values().stream()
+                .flatMap(
+                    type ->
+                        asked("reviews." + type.id() + ".referral.asks.", type.referral().asks())),
+            StepTraversal.each(
+                framework,
+                (review, step) ->
+                    step.owner() instanceof Owner.ByAgency
+                        ? Stream.empty()
+                        : asked(StepTraversal.path(review, step) + ".asks.", step.asks())))
+        .flatMap(found -> found);
+  }
+
+  private static Stream<Violation> asked(String path, List<PathwayQuestion> asks) {
+    return in(path, asks.stream().map(PathwayQuestion::field).toList());
+  }
+
+  private static Stream<Violation> in(String path, Collection<Field> fields) {
+    return fields.stream()
+        .filter(field -> field.kind() == FieldKind.CHRONOLOGY)
+        .map(
+            field ->
+                new Violation(
+                    List.of(path + field.id()),
+                    Kind.NOT_TOGETHER,
+                    List.of("takes: chronology", "a question that is put to no agency")));
+  }
+}

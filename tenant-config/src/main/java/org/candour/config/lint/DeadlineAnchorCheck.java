@@ -1,0 +1,109 @@
+package org.candour.config.lint;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimitShape;
+
+/**
+ * Reports a time limit that can never start: it counts from a fact that is not a date, from the
+ * step itself, from a later step, or from a meeting of a body that the case never goes to.
+ */
+final class DeadlineAnchorCheck implements SemanticChecks.Check {
+  private static final List<String> KEYS = List.of("of", "before", "earliest of");
+
+  @Override
+  public Stream<Violation> of(Framework framework) {
+    return StepTraversal.each(
+        framework,
+        (review, step) ->
+            StepTraversal.limits(
+                step,
+                (number, limit) ->
+                    limit.shape().anchors().stream()
+                        .flatMap(DeadlineAnchor::parts)
+                        .flatMap(
+                            anchor ->
+                                findProblem(framework, review, step, limit.shape(), anchor)
+                                    .stream())
+                        .map(
+                            why ->
+                                StepTraversal.violationInLimit(
+                                    review, step, number, KEYS, Kind.ANCHOR_NEVER_GIVES, why))));
+  }
+
+  private static Optional<String> findProblem(
+      Framework framework,
+      ReviewType review,
+      Step step,
+      TimeLimitShape shape,
+      DeadlineAnchor anchor) {
+    if (anchor instanceof DeadlineAnchor.FactDate date) {
+      return Optional.ofNullable(framework.facts().get(date.fact()))
+          .filter(fact -> fact.kind() != FieldKind.DAY && fact.kind() != FieldKind.MOMENT)
+          .map(fact -> "“" + fact.label() + "” is no date");
+    }
+    if (anchor instanceof DeadlineAnchor.NextMeeting next
+        && !next.anyOfIts()
+        && !canReachMeeting(framework, review, next.body())) {
+      return Optional.of(
+          "a meeting counts once the case is on its agenda, and no step here is for “"
+              + next.body()
+              + "”. If any of its meetings is meant, write “next meeting in the calendar of "
+              + next.body()
+              + "”");
+    }
+    if (shape instanceof TimeLimitShape.Ahead
+        && anchor instanceof DeadlineAnchor.StepPlanned planned) {
+      return waitsFor(review, step.id(), planned.step(), new HashSet<>())
+          ? Optional.of("“" + step.id() + "” cannot be done before “" + planned.step() + "” is")
+          : Optional.empty();
+    }
+    return anchor instanceof DeadlineAnchor.StepMet met
+            && waitsFor(review, met.step(), step.id(), new HashSet<>())
+        ? Optional.of("“" + met.step() + "” cannot be done before “" + step.id() + "” is")
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether a step of the case, or an escalation of one, can go to a meeting of the body.
+   */
+  private static boolean canReachMeeting(Framework framework, ReviewType review, String body) {
+    return (review.isOfCase() ? framework.pathways().stream() : Stream.of(review))
+        .flatMap(reviewType -> reviewType.steps().stream())
+        .flatMap(
+            step ->
+                Stream.concat(
+                    Stream.of(step.owner()),
+                    step instanceof Step.Decision decision
+                        ? decision.ladder().map(framework.ladders()::get).stream()
+                            .flatMap(ladder -> ladder.rungs().stream())
+                            .flatMap(rung -> rung.routes().stream())
+                            .map(EscalationPath.Route::owner)
+                        : Stream.empty()))
+        .anyMatch(owner -> owner instanceof Owner.OfBody ofBody && ofBody.body().equals(body));
+  }
+
+  /** Returns whether {@code first} is {@code second} or transitively depends on it. */
+  private static boolean waitsFor(
+      ReviewType review, String first, String second, Set<String> seen) {
+    if (first.equals(second)) {
+      return true;
+    }
+    return seen.add(first)
+        && review.step(first).stream()
+            .flatMap(StepTraversal::prerequisites)
+            .anyMatch(earlier -> waitsFor(review, earlier.step(), second, seen));
+  }
+}

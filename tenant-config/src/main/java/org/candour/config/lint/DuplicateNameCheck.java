@@ -1,0 +1,78 @@
+package org.candour.config.lint;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.framework.Framework;
+
+/**
+ * Reports duplicate display names among bodies, posts and agencies together, among facts, or among
+ * reviews.
+ */
+final class DuplicateNameCheck implements SemanticChecks.Check {
+  @Override
+  public Stream<Violation> of(Framework framework) {
+    return Stream.concat(
+        duplicates(
+            Stream.of(bodies(framework), agencies(framework), posts(framework)).flatMap(n -> n)),
+        Stream.concat(duplicates(facts(framework)), duplicates(reviews(framework))));
+  }
+
+  private record Named(String name, String part, String id, String what) {}
+
+  private static Stream<Violation> duplicates(Stream<Named> all) {
+    Map<String, Named> first = new HashMap<>();
+    List<Violation> found = new ArrayList<>();
+    all.forEach(
+        named -> {
+          Named other = first.putIfAbsent(named.name().strip().toLowerCase(Locale.UK), named);
+          if (other != null
+              && !(other.part().equals(named.part()) && other.id().equals(named.id()))) {
+            found.add(
+                new Violation(
+                    List.of(named.part() + "." + named.id()),
+                    Kind.SAME_NAME,
+                    List.of(named.name(), describe(other), describe(named))));
+          }
+        });
+    return found.stream();
+  }
+
+  private static String describe(Named named) {
+    return named.what() + " “" + named.id() + "”";
+  }
+
+  private static Stream<Named> bodies(Framework framework) {
+    return framework.bodies().values().stream()
+        .map(constitution -> constitution.body())
+        .flatMap(
+            body ->
+                Stream.concat(Stream.of(body.name()), body.aliases().stream())
+                    .map(name -> new Named(name, "bodies", body.id(), "the body")));
+  }
+
+  private static Stream<Named> agencies(Framework framework) {
+    return framework.agencies().values().stream()
+        .map(agency -> new Named(agency.name(), "agencies", agency.id(), "the agency"));
+  }
+
+  private static Stream<Named> posts(Framework framework) {
+    return framework.posts().values().stream()
+        .map(post -> new Named(post.name(), "posts", post.id(), "the post"));
+  }
+
+  private static Stream<Named> reviews(Framework framework) {
+    return framework.reviews().values().stream()
+        .map(review -> new Named(review.name(), "reviews", review.id(), "the review"));
+  }
+
+  private static Stream<Named> facts(Framework framework) {
+    return framework.facts().values().stream()
+        .map(fact -> new Named(fact.label(), "facts", fact.id(), "the fact"));
+  }
+}

@@ -1,0 +1,31 @@
+package org.candour.config.lint;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Step;
+
+/** Reports an endorsement of a step that is not a decision, and so has nothing to endorse. */
+final class EndorsementTargetCheck implements SemanticChecks.Check {
+  @Override
+  public Stream<Violation> of(Framework framework) {
+    return StepTraversal.each(
+        framework,
+        (review, step) ->
+            Stream.of(step)
+                .filter(Step.Endorsement.class::isInstance)
+                .map(Step.Endorsement.class::cast)
+                .flatMap(endorsement -> review.step(endorsement.of()).stream())
+                .filter(of -> !(of instanceof Step.Decision))
+                .map(
+                    of ->
+                        new Violation(
+                            List.of(
+                                StepTraversal.path(review, step) + ".on",
+                                StepTraversal.path(review, step)),
+                            Kind.UNREACHABLE,
+                            List.of(step.name(), "“" + of.name() + "” decides nothing"))));
+  }
+}

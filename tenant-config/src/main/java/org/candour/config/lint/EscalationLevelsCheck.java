@@ -1,0 +1,62 @@
+package org.candour.config.lint;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.EscalationPath;
+
+/**
+ * Reports an escalation path that has no levels, repeats a level, or whose last level applies only
+ * to some cases.
+ */
+final class EscalationLevelsCheck implements SemanticChecks.Check {
+  @Override
+  public Stream<Violation> of(Framework framework) {
+    return framework.ladders().values().stream()
+        .flatMap(ladder -> Stream.concat(openEnded(ladder), repeatedLevels(ladder)));
+  }
+
+  private static Stream<Violation> openEnded(EscalationPath ladder) {
+    List<EscalationPath.EscalationLevel> rungs = ladder.rungs();
+    if (rungs.isEmpty()) {
+      return Stream.of(found(ladder, "", Kind.LADDER_ENDS_OPEN, "it has no rungs"));
+    }
+    int last = rungs.size() - 1;
+    return rungs.get(last).routes().stream().anyMatch(route -> route.onlyWhen().isEmpty())
+        ? Stream.empty()
+        : Stream.of(
+            found(
+                ladder,
+                "[" + last + "]",
+                Kind.LADDER_ENDS_OPEN,
+                "its last rung is for some cases only"));
+  }
+
+  private static Stream<Violation> repeatedLevels(EscalationPath ladder) {
+    Set<List<EscalationPath.Route>> seen = new HashSet<>();
+    return IntStream.range(0, ladder.rungs().size())
+        .filter(i -> !seen.add(ladder.rungs().get(i).routes()))
+        .mapToObj(
+            i ->
+                found(
+                    ladder,
+                    "[" + i + "]",
+                    Kind.RUNG_REPEATS,
+                    "“" + ownerNames(ladder.rungs().get(i)) + "”"));
+  }
+
+  private static String ownerNames(EscalationPath.EscalationLevel rung) {
+    return rung.routes().stream().map(r -> r.owner().name()).collect(Collectors.joining(" or "));
+  }
+
+  private static Violation found(EscalationPath ladder, String rung, Kind kind, String why) {
+    String path = "ladders." + ladder.id();
+    return new Violation(List.of(path + ".rungs" + rung, path), kind, List.of(ladder.name(), why));
+  }
+}

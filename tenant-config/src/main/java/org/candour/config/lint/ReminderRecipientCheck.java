@@ -1,0 +1,60 @@
+package org.candour.config.lint;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReminderSchedule;
+
+/**
+ * Reports an additional recipient of a reminder who cannot be notified, or who is reminded anyway.
+ */
+final class ReminderRecipientCheck implements SemanticChecks.Check {
+  @Override
+  public Stream<Violation> of(Framework framework) {
+    return Stream.concat(
+        in(framework, framework.reminders(), "reminders"),
+        StepTraversal.each(
+            framework,
+            (review, step) ->
+                review.mails(step.id()).reminders().stream()
+                    .flatMap(
+                        ladder ->
+                            in(
+                                framework,
+                                ladder,
+                                StepTraversal.path(review, step) + ".reminders"))));
+  }
+
+  private static Stream<Violation> in(Framework framework, ReminderSchedule ladder, String path) {
+    return IntStream.range(0, ladder.reminders().size())
+        .boxed()
+        .flatMap(
+            i ->
+                ladder.reminders().get(i).tells().stream()
+                    .flatMap(who -> findProblem(framework, who).stream())
+                    .map(
+                        why ->
+                            new Violation(
+                                List.of(
+                                    path + ".rungs[" + i + "].tells",
+                                    path + ".rungs.tells",
+                                    path + ".rungs",
+                                    path),
+                                Kind.NOBODY_OWNS,
+                                List.of(why))));
+  }
+
+  private static Optional<String> findProblem(Framework framework, Owner who) {
+    if (who instanceof Owner.Outside) {
+      return Optional.of("“" + who.name() + "” is outside the service, and gets no reminder");
+    }
+    return who instanceof Owner.ByAgency
+        ? Optional.of("whoever owes it is reminded anyway")
+        : UnfillableOwnerCheck.unfillableReason(framework, who);
+  }
+}

@@ -1,0 +1,67 @@
+package org.candour.config.lint;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.domain.framework.Framework;
+
+/**
+ * Runs all semantic checks. The framework has already parsed successfully, so the checks can assume
+ * that its references resolve.
+ */
+public final class SemanticChecks {
+  private static final List<Check> ALL =
+      List.of(
+          new UnfillableOwnerCheck(),
+          new ReminderRecipientCheck(),
+          new UnreachableStepCheck(),
+          new UnsatisfiableConditionCheck(),
+          new EndorsementTargetCheck(),
+          new RulesOutCheck(),
+          new EndorsementSilenceCheck(),
+          new ReopenAndCloseCheck(),
+          new BlindStepCheck(),
+          new SeparationOfDutiesCheck(),
+          new MeetingModeReasonCheck(),
+          new OnlyWhoAnsweredCheck(),
+          new DeadlineAnchorCheck(),
+          new InvalidRecurrenceCheck(),
+          new UnreachableQuorumCheck(),
+          new DeadlineConflictCheck(),
+          new EscalationLevelsCheck(),
+          new EscalationBlockCheck(),
+          new DuplicateNameCheck(),
+          new DeadEndOptionCheck(),
+          new UnaskedFactCheck(),
+          new UnwinnableVoteCheck(),
+          new UnknownBusinessCheck(),
+          new UnfillableSeatCheck(),
+          new UnknownStepCheck(),
+          new PaperEntriesCheck(),
+          new ChronologyFieldCheck(),
+          new AgendaMonthsCheck(),
+          new UnenforcedRuleCheck());
+
+  private SemanticChecks() {}
+
+  public static Stream<Violation> all(Framework framework) {
+    return ALL.stream().flatMap(check -> check.of(framework));
+  }
+
+  /**
+   * A problem found by a check.
+   *
+   * @param paths candidate document paths, most specific first; the first that exists in the
+   *     document is the location
+   */
+  public record Violation(List<String> paths, Kind kind, List<String> arguments) {
+    public Violation {
+      paths = List.copyOf(paths);
+      arguments = List.copyOf(arguments);
+    }
+  }
+
+  interface Check {
+    Stream<Violation> of(Framework framework);
+  }
+}

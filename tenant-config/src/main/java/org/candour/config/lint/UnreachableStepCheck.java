@@ -1,0 +1,148 @@
+package org.candour.config.lint;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard.After;
+import org.candour.domain.pathway.TimeLimitShape;
+
+/**
+ * Reports a step that can never start, because of a dependency cycle or because it requires
+ * incompatible outcomes of one step.
+ */
+final class UnreachableStepCheck implements SemanticChecks.Check {
+  @Override
+  public Stream<Violation> of(Framework framework) {
+    return framework.pathways().stream().flatMap(UnreachableStepCheck::of);
+  }
+
+  private static Stream<Violation> of(ReviewType review) {
+    RequiredOutcomes needs = new RequiredOutcomes(review.byId());
+    return review.steps().stream()
+        .flatMap(
+            step ->
+                needs
+                    .unreachableReason(step)
+                    .or(() -> findForwardDependency(review, step))
+                    .map(why -> found(review, step, why))
+                    .stream());
+  }
+
+  /**
+   * Detects a step whose alternative prerequisites all follow it, or whose guard refers to a later
+   * step.
+   */
+  private static Optional<String> findForwardDependency(ReviewType review, Step step) {
+    Set<String> later = review.from(step.id());
+    List<After> either = step.guard().either();
+    if (!either.isEmpty() && either.stream().allMatch(after -> later.contains(after.step()))) {
+      return Optional.of("each step that it may come after comes after it");
+    }
+    if (step.guard().answered().stream().anyMatch(how -> later.contains(how.step()))) {
+      return Optional.of("it is for those who answered a step that comes after it");
+    }
+    return step.guard().onlyWhen().stream()
+        .flatMap(Criterion::steps)
+        .filter(later::contains)
+        .findFirst()
+        .map(id -> "it turns on what “" + id + "” came to, which comes after it");
+  }
+
+  private static Violation found(ReviewType review, Step step, String why) {
+    return new Violation(
+        List.of(StepTraversal.path(review, step) + ".after", StepTraversal.path(review, step)),
+        Kind.UNREACHABLE,
+        List.of(step.name(), why));
+  }
+
+  /** Computes the outcomes that each step requires of earlier steps, memoised per step. */
+  private static final class RequiredOutcomes {
+    private static final String WAITS_FOR_ITSELF =
+        "it waits, in the end, for a step that waits for itself";
+
+    private final Map<String, Step> steps;
+    private final Map<String, Map<String, Set<String>>> read = new HashMap<>();
+    private final Map<String, String> never = new HashMap<>();
+    private final Set<String> reading = new HashSet<>();
+
+    RequiredOutcomes(Map<String, Step> steps) {
+      this.steps = steps;
+    }
+
+    Optional<String> unreachableReason(Step step) {
+      of(step);
+      return Optional.ofNullable(never.get(step.id()));
+    }
+
+    private Map<String, Set<String>> of(Step step) {
+      Map<String, Set<String>> known = read.get(step.id());
+      if (known != null) {
+        return known;
+      }
+      Map<String, Set<String>> all = new HashMap<>();
+      reading.add(step.id());
+      StepTraversal.prerequisites(step).forEach(after -> addPrerequisite(step, after, all));
+      reading.remove(step.id());
+      read.put(step.id(), all);
+      return all;
+    }
+
+    private void addPrerequisite(Step step, After after, Map<String, Set<String>> all) {
+      if (reading.contains(after.step())) {
+        never.put(step.id(), WAITS_FOR_ITSELF);
+        return;
+      }
+      Step before = steps.get(after.step());
+      if (before == null) {
+        return;
+      }
+      if (before instanceof Step.Obligation
+          && before.again().isPresent()
+          && !ends(step, before, all)) {
+        return;
+      }
+      of(before).forEach((of, outcomes) -> narrow(step, of, outcomes, all));
+      if (never.containsKey(before.id())) {
+        never.putIfAbsent(step.id(), never.getOrDefault(before.id(), ""));
+      }
+      narrow(step, after.step(), after.outcomes(), all);
+    }
+
+    /**
+     * Follows a recurring step to the step that ends it, because it is complete only once that step
+     * is.
+     */
+    private boolean ends(Step step, Step again, Map<String, Set<String>> all) {
+      Optional<String> until = again.again().flatMap(TimeLimitShape.Again::until);
+      if (until.isEmpty()) {
+        never.put(step.id(), "“" + again.name() + "” comes round without end");
+        return false;
+      }
+      addPrerequisite(step, new After(until.get(), Set.of()), all);
+      return !never.containsKey(step.id());
+    }
+
+    private void narrow(Step step, String of, Set<String> outcomes, Map<String, Set<String>> all) {
+      if (outcomes.isEmpty()) {
+        return;
+      }
+      Set<String> both = new HashSet<>(all.getOrDefault(of, outcomes));
+      both.retainAll(outcomes);
+      if (both.isEmpty()) {
+        never.put(step.id(), "it needs two answers of “" + of + "” that cannot both be");
+      } else {
+        all.put(of, both);
+      }
+    }
+  }
+}

@@ -1,0 +1,244 @@
+package org.candour.config.lint;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+
+/**
+ * Reports a condition that no case can satisfy, such as one on a step, option, question, test, seat
+ * or escalation level.
+ */
+final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
+  @Override
+  public Stream<Violation> of(Framework framework) {
+    SatisfiabilityChecker possible = new SatisfiabilityChecker(framework.facts());
+    return Stream.of(
+            framework.pathways().stream().flatMap(review -> of(possible, review)),
+            framework.bodies().values().stream()
+                .flatMap(
+                    constitution ->
+                        constitution.body().seats().stream()
+                            .flatMap(
+                                seat ->
+                                    checkCondition(
+                                        possible,
+                                        seat.onlyWhen(),
+                                        "bodies."
+                                            + constitution.body().id()
+                                            + ".seats."
+                                            + seat.id(),
+                                        "the seat of “" + seat.name() + "”"))),
+            framework.bodies().values().stream()
+                .flatMap(constitution -> casting(possible, constitution)),
+            framework.ladders().values().stream().flatMap(ladder -> of(possible, ladder)))
+        .flatMap(found -> found);
+  }
+
+  private static Stream<Violation> casting(
+      SatisfiabilityChecker possible, Constitution constitution) {
+    return ConditionalCastingVotes.of(constitution)
+        .flatMap(
+            condition ->
+                checkCondition(
+                    possible,
+                    Optional.of(condition.when()),
+                    condition.path(),
+                    "the casting vote of “" + constitution.body().name() + "”"));
+  }
+
+  private static Stream<Violation> of(SatisfiabilityChecker possible, EscalationPath ladder) {
+    String path = "ladders." + ladder.id();
+    Stream<Violation> rungs =
+        IntStream.range(0, ladder.rungs().size())
+            .boxed()
+            .flatMap(
+                i ->
+                    ladder.rungs().get(i).routes().stream()
+                        .flatMap(
+                            route ->
+                                checkCondition(
+                                    possible,
+                                    route.onlyWhen(),
+                                    path + ".rungs[" + i + "]",
+                                    "a rung of “" + ladder.name() + "”")));
+    return Stream.concat(
+        rungs,
+        ladder.blocks().stream()
+            .filter(block -> block.unless().map(c -> !possible.isSatisfiable(c)).orElse(false))
+            .map(
+                block ->
+                    found(
+                        path + ".blocks",
+                        path,
+                        "what “" + ladder.name() + "” blocks is let on in none")));
+  }
+
+  private static Stream<Violation> of(SatisfiabilityChecker possible, ReviewType review) {
+    String path = "reviews." + review.id();
+    Stream<Violation> tests =
+        review.tests().stream()
+            .filter(t -> !possible.isSatisfiable(t.criterion()))
+            .map(
+                t ->
+                    found(path + ".tests", path, "the test “" + t.name() + "” contradicts itself"));
+    return review.onlyWhen().map(c -> !possible.isSatisfiable(c)).orElse(false)
+        ? Stream.of(found(path + ".for", path, "the review “" + review.name() + "” is for none"))
+        : Stream.of(
+                tests,
+                prohibited(possible, review, path),
+                review.steps().stream().flatMap(s -> of(possible, review, s)))
+            .flatMap(found -> found);
+  }
+
+  private static Stream<Violation> prohibited(
+      SatisfiabilityChecker possible, ReviewType review, String path) {
+    return review.prohibits().stream()
+        .filter(
+            prohibition ->
+                prohibition.onlyWhen().map(c -> !possible.isSatisfiable(c)).orElse(false))
+        .map(
+            prohibition ->
+                found(
+                    path + ".prohibits",
+                    path,
+                    "“" + prohibition.name() + "” is forbidden in none"));
+  }
+
+  private static Stream<Violation> of(
+      SatisfiabilityChecker possible, ReviewType review, Step step) {
+    String path = StepTraversal.path(review, step);
+    Criterion whole = SatisfiabilityChecker.allOf(preconditions(review, step));
+    if (!possible.isSatisfiable(whole)) {
+      return Stream.of(
+          new Violation(
+              List.of(path + ".when", path + ".after", path),
+              Kind.UNREACHABLE,
+              List.of(step.name(), "no case meets what it is for")));
+    }
+    Stream<Violation> asks =
+        step.asks().stream()
+            .filter(
+                ask ->
+                    ask.onlyWhen().map(c -> !isSatisfiableWith(possible, whole, c)).orElse(false))
+            .map(
+                ask ->
+                    found(
+                        path + ".asks." + ask.field().id() + ".when",
+                        path,
+                        "“" + ask.field().label() + "” is asked in none"));
+    Stream<Violation> parts =
+        Stream.of(asks, limits(possible, review, step, whole), reasons(possible, step, path, whole))
+            .flatMap(found -> found);
+    return step instanceof Step.Decision decision
+        ? Stream.of(
+                parts,
+                options(possible, decision, path, whole),
+                business(possible, decision, path, whole))
+            .flatMap(found -> found)
+        : parts;
+  }
+
+  private static Stream<Violation> limits(
+      SatisfiabilityChecker possible, ReviewType review, Step step, Criterion whole) {
+    String path = StepTraversal.path(review, step);
+    return StepTraversal.limits(
+        step,
+        (number, limit) ->
+            limit.onlyWhen().filter(c -> !isSatisfiableWith(possible, whole, c)).stream()
+                .map(
+                    c ->
+                        new Violation(
+                            List.of(
+                                path + ".limits[" + number + "].when",
+                                path + ".limits[" + (number - 1) + "].when",
+                                path),
+                            Kind.NEVER_HOLDS,
+                            List.of("a time limit of “" + step.name() + "” is for none"))));
+  }
+
+  private static Stream<Violation> reasons(
+      SatisfiabilityChecker possible, Step step, String path, Criterion whole) {
+    return step.guard().reasons().stream()
+        .filter(
+            reason ->
+                reason.onlyWhen().filter(c -> !isSatisfiableWith(possible, whole, c)).isPresent())
+        .map(
+            reason ->
+                found(
+                    path + ".takes a reason",
+                    path,
+                    "“" + step.name() + "” takes a reason in none"));
+  }
+
+  private static Stream<Violation> business(
+      SatisfiabilityChecker possible, Step.Decision decision, String path, Criterion whole) {
+    return decision.businessWhen().filter(c -> !isSatisfiableWith(possible, whole, c)).stream()
+        .map(
+            c ->
+                found(
+                    path + ".business when",
+                    path,
+                    "“" + decision.name() + "” is business of that kind in none"));
+  }
+
+  private static Stream<Violation> options(
+      SatisfiabilityChecker possible, Step.Decision decision, String path, Criterion whole) {
+    return decision.options().stream()
+        .filter(o -> o.onlyWhen().map(c -> !isSatisfiableWith(possible, whole, c)).orElse(false))
+        .map(
+            o ->
+                found(
+                    path + ".options." + o.id() + ".when",
+                    path,
+                    "“" + o.label() + "” may be chosen in none"));
+  }
+
+  /** Returns the conditions of the review, of the step and of the options that lead to the step. */
+  private static Stream<Criterion> preconditions(ReviewType review, Step step) {
+    return Stream.of(
+            review.onlyWhen().stream(),
+            step.guard().onlyWhen().stream(),
+            step.guard().after().stream().flatMap(after -> chosen(review, after).stream()))
+        .flatMap(c -> c);
+  }
+
+  private static Optional<Criterion> chosen(ReviewType review, StepGuard.After after) {
+    List<Optional<Criterion>> whens =
+        review.step(after.step()).stream()
+            .filter(Step.Decision.class::isInstance)
+            .flatMap(s -> ((Step.Decision) s).options().stream())
+            .filter(o -> after.outcomes().contains(o.id()))
+            .map(o -> o.onlyWhen())
+            .toList();
+    return whens.isEmpty() || whens.contains(Optional.<Criterion>empty())
+        ? Optional.empty()
+        : Optional.of(new Criterion.Any(whens.stream().flatMap(Optional::stream).toList()));
+  }
+
+  private static boolean isSatisfiableWith(
+      SatisfiabilityChecker possible, Criterion whole, Criterion more) {
+    return possible.isSatisfiable(SatisfiabilityChecker.allOf(Stream.of(whole, more)));
+  }
+
+  private static Stream<Violation> checkCondition(
+      SatisfiabilityChecker possible, Optional<Criterion> when, String path, String what) {
+    return when
+        .filter(c -> !possible.isSatisfiable(c))
+        .map(c -> found(path + ".when", path, what + " is for none"))
+        .stream();
+  }
+
+  private static Violation found(String path, String above, String why) {
+    return new Violation(List.of(path, above), Kind.NEVER_HOLDS, List.of(why));
+  }
+}

@@ -1,5 +1,0 @@
-/** Diagnoses a draft's broken and failing examples, and fixes them in groups. */
-@NullMarked
-package org.candour.config.mending;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,158 @@
+package org.candour.config.mutation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import org.candour.config.example.Example;
+import org.candour.config.example.ExampleResult;
+import org.candour.config.example.ExampleRunner;
+import org.candour.config.example.ExampleSuite;
+import org.candour.config.yaml.YamlNode;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.WorkingCalendar;
+
+/**
+ * Measures how well a framework's examples test it. A rule is covered if removing it makes one of
+ * its examples fail. A mutation is detected if any example fails.
+ */
+public final class RuleCoverage {
+  private final YamlNode.Keys document;
+  private final Framework framework;
+  private final ExampleSuite examples;
+  private final WorkingCalendar calendar;
+  private final List<ExampleResult> failing;
+
+  /**
+   * Runs the examples once, to establish the baseline.
+   *
+   * @param document the framework's document tree
+   */
+  public RuleCoverage(
+      YamlNode.Keys document,
+      Framework framework,
+      ExampleSuite examples,
+      WorkingCalendar calendar) {
+    this.document = document;
+    this.framework = framework;
+    this.examples = examples;
+    this.calendar = calendar;
+    this.failing =
+        examples.all().parallelStream()
+            .map(examples.runner(framework, calendar)::result)
+            .filter(result -> !result.passed())
+            .toList();
+  }
+
+  /** The coverage of one rule. */
+  public enum Coverage {
+    /** Removing the rule makes one of its examples fail. */
+    YES,
+    /** The rule has examples, but none fails without it. */
+    NOT_NOTICED,
+    /** The rule is defined but has no example. */
+    NO_EXAMPLE,
+    /** The framework does not define the rule. */
+    NOT_STATED
+  }
+
+  /** Returns the examples that fail on the unmodified framework. */
+  public List<ExampleResult> failing() {
+    return failing;
+  }
+
+  /** Returns the coverage of each rule. */
+  public Map<String, Coverage> coverage(Set<String> rules) {
+    Map<String, Coverage> all = new TreeMap<>();
+    rules.parallelStream()
+        .map(rule -> Map.entry(rule, coverage(rule)))
+        .toList()
+        .forEach(e -> all.put(e.getKey(), e.getValue()));
+    return all;
+  }
+
+  private Coverage coverage(String rule) {
+    if (!framework.rules().containsKey(rule)) {
+      return Coverage.NOT_STATED;
+    }
+    List<Example> otherExamples =
+        examples.all().stream().filter(e -> e.rules().contains(rule)).toList();
+    if (otherExamples.isEmpty()) {
+      return Coverage.NO_EXAMPLE;
+    }
+    return MutantParser.read(RuleRemover.of(document, rule))
+            .map(mutant -> examples.runner(mutant, calendar))
+            .filter(play -> otherExamples.stream().anyMatch(e -> detects(e, play)))
+            .isPresent()
+        ? Coverage.YES
+        : Coverage.NOT_NOTICED;
+  }
+
+  /**
+   * The result of mutation testing.
+   *
+   * @param tried the number of mutants that parsed
+   * @param unread the number that the parser rejected, which could never be published
+   * @param unnoticed descriptions of the mutants that no example detected
+   */
+  public record MutationReport(int tried, int unread, List<String> unnoticed) {
+    /** Returns the percentage of mutants detected. */
+    public int detectedPercent() {
+      return tried == 0 ? 100 : (tried - unnoticed.size()) * 100 / tried;
+    }
+  }
+
+  /**
+   * Runs mutation testing on all mutations, or on a random sample.
+   *
+   * @param sample the maximum number of mutations
+   */
+  public MutationReport runMutations(int sample, long seed) {
+    List<Mutation> mutations = new ArrayList<>(MutationGenerator.of(document));
+    // Examples cannot test reminder emails or retention periods.
+    mutations.removeIf(
+        mutation -> mutation.path().contains("reminders") || mutation.path().contains("retention"));
+    Collections.shuffle(mutations, new Random(seed));
+    List<Mutation> otherMutations = mutations.stream().limit(sample).toList();
+    List<Optional<String>> outcomes =
+        otherMutations.parallelStream().map(this::testMutant).toList();
+    List<String> unnoticed =
+        outcomes.stream().flatMap(Optional::stream).filter(w -> !w.isEmpty()).sorted().toList();
+    int tried = (int) outcomes.stream().filter(Optional::isPresent).count();
+    return new MutationReport(tried, outcomes.size() - tried, unnoticed);
+  }
+
+  /**
+   * Returns the description of a surviving mutant, an empty string if it is detected, or empty if
+   * it does not parse.
+   */
+  private Optional<String> testMutant(Mutation mutation) {
+    return MutantParser.read(mutation.root())
+        .map(mutant -> examples.runner(mutant, calendar))
+        .map(
+            play ->
+                inOrder(mutation).stream().anyMatch(e -> detects(e, play))
+                    ? ""
+                    : mutation.describe());
+  }
+
+  /** Puts the mutated rule's own examples first, because they detect most mutations. */
+  private List<Example> inOrder(Mutation mutation) {
+    return examples.all().stream()
+        .sorted(
+            Comparator.comparing(
+                e -> mutation.rule().map(rule -> !e.rules().contains(rule)).orElse(false)))
+        .toList();
+  }
+
+  /** Returns whether the example detects the mutant. One that already fails does not count. */
+  private boolean detects(Example example, ExampleRunner mutantRunner) {
+    return failing.stream().noneMatch(result -> result.id().equals(example.id()))
+        && !mutantRunner.result(example).passed();
+  }
+}

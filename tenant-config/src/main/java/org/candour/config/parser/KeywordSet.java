@@ -1,0 +1,182 @@
+package org.candour.config.parser;
+
+import java.time.DayOfWeek;
+import java.time.Month;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.domain.body.ChairTerm;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.pathway.EndorsementOutcome.Effect;
+import org.candour.domain.pathway.NoResponseRule;
+import org.candour.domain.pathway.WeightedCriterion.Strength;
+import org.candour.domain.quorum.CappedQuorum;
+import org.candour.domain.quorum.RemoteAttendanceRule;
+import org.candour.domain.quorum.vote.CastingVote;
+import org.candour.domain.quorum.vote.Majority;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.time.CountingConvention;
+
+/** A closed set of keywords in the framework language, each mapped to its value. */
+public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
+  static final KeywordSet<Enforcement> LEVELS =
+      new KeywordSet<>(Enforcement.INFORM)
+          .and("refuse", Enforcement.REFUSE)
+          .and("refuse unless a reason is given", Enforcement.REFUSE_UNLESS_REASON)
+          .and("warn", Enforcement.WARN)
+          .and("remind", Enforcement.REMIND)
+          .and("inform", Enforcement.INFORM);
+
+  static final KeywordSet<FieldKind> KINDS =
+      new KeywordSet<>(FieldKind.YES_NO)
+          .and("yes or no", FieldKind.YES_NO)
+          .and("date", FieldKind.DAY)
+          .and("date and time", FieldKind.MOMENT)
+          .and("number", FieldKind.NUMBER)
+          .and("short text", FieldKind.TEXT)
+          .and("text", FieldKind.NARRATIVE);
+
+  /** The field types allowed outside a repeating group. */
+  static final KeywordSet<FieldKind> STANDALONE_KINDS =
+      KINDS.and("chronology", FieldKind.CHRONOLOGY);
+
+  static final KeywordSet<Strength> STRENGTHS =
+      new KeywordSet<>(Strength.MUST_MEET)
+          .and("must meet", Strength.MUST_MEET)
+          .and("must weigh", Strength.MUST_WEIGH)
+          .and("have regard", Strength.HAVE_REGARD)
+          .and("example", Strength.EXAMPLE)
+          .and("excludes", Strength.EXCLUDES)
+          .and("mandatory", Strength.MANDATORY);
+
+  static final KeywordSet<Effect> EFFECTS =
+      new KeywordSet<>(Effect.PASSES)
+          .and("goes on", Effect.PASSES)
+          .and("goes back", Effect.RETURNS);
+
+  static final KeywordSet<NoResponseRule> SILENCE =
+      new KeywordSet<>(NoResponseRule.NOT_SET)
+          .and("waits", NoResponseRule.WAITS)
+          .and("agrees", NoResponseRule.AGREES)
+          .and("refuses", NoResponseRule.REFUSES)
+          .and("not set", NoResponseRule.NOT_SET);
+
+  static final KeywordSet<Integer> TIMES =
+      new KeywordSet<>(1).and("once", 1).and("twice", 2).and("three times", 3);
+
+  public static final KeywordSet<RemoteAttendanceRule> REMOTE =
+      new KeywordSet<>(RemoteAttendanceRule.COUNTS)
+          .and("counts", RemoteAttendanceRule.COUNTS)
+          .and("does not count", RemoteAttendanceRule.DOES_NOT_COUNT);
+
+  public static final KeywordSet<CappedQuorum.Reading> CAPS =
+      new KeywordSet<>(CappedQuorum.Reading.OF_THOSE_NEEDED)
+          .and("of those needed", CappedQuorum.Reading.OF_THOSE_NEEDED)
+          .and("of all present", CappedQuorum.Reading.OF_ALL_PRESENT);
+  public static final KeywordSet<Majority.Among> AMONG =
+      new KeywordSet<>(Majority.Among.ELECTORATE)
+          .and("of those voting", Majority.Among.VOTING)
+          .and("of those present", Majority.Among.PRESENT)
+          .and("of the membership", Majority.Among.ELECTORATE);
+  public static final KeywordSet<Boolean> COUNTED =
+      new KeywordSet<>(false).and("weight", true).and("people", false);
+  public static final KeywordSet<CastingVote.How> CASTING =
+      new KeywordSet<>(CastingVote.How.SECOND_VOTE)
+          .and("a second vote", CastingVote.How.SECOND_VOTE)
+          .and("their own vote", CastingVote.How.OWN_VOTE);
+  public static final KeywordSet<ChairTerm.Ends> ENDS =
+      new KeywordSet<>(ChairTerm.Ends.HARD)
+          .and("always", ChairTerm.Ends.HARD)
+          .and("normally", ChairTerm.Ends.NORMALLY);
+  public static final KeywordSet<Boolean> IF_AWAY =
+      new KeywordSet<>(false).and("nobody else chairs", true);
+  public static final KeywordSet<CountingConvention> COUNTING =
+      new KeywordSet<>(CountingConvention.RECEIPT_IS_DAY_0)
+          .and("day 0", CountingConvention.RECEIPT_IS_DAY_0)
+          .and("day 1", CountingConvention.RECEIPT_IS_DAY_1);
+
+  public static final KeywordSet<MeetingMode> HELD =
+      new KeywordSet<>(MeetingMode.IN_ROOM)
+          .and("in person", MeetingMode.IN_ROOM)
+          .and("online", MeetingMode.REMOTE);
+  static final KeywordSet<Integer> PERIODS =
+      new KeywordSet<>(12)
+          .and("month", 1)
+          .and("2 months", 2)
+          .and("quarter", 3)
+          .and("4 months", 4)
+          .and("half year", 6)
+          .and("year", 12);
+  static final KeywordSet<DayOfWeek> WEEKDAYS =
+      new KeywordSet<>(DayOfWeek.MONDAY)
+          .and("Monday", DayOfWeek.MONDAY)
+          .and("Tuesday", DayOfWeek.TUESDAY)
+          .and("Wednesday", DayOfWeek.WEDNESDAY)
+          .and("Thursday", DayOfWeek.THURSDAY)
+          .and("Friday", DayOfWeek.FRIDAY)
+          .and("Saturday", DayOfWeek.SATURDAY)
+          .and("Sunday", DayOfWeek.SUNDAY);
+
+  /**
+   * Maps {@code only on} to the excluded days of the week. The empty set means non-working days.
+   */
+  static final KeywordSet<Set<DayOfWeek>> ONLY_ON =
+      new KeywordSet<>(Set.<DayOfWeek>of()).and("working days", Set.of());
+
+  static final KeywordSet<Month> MONTHS =
+      new KeywordSet<>(Month.JANUARY)
+          .and("January", Month.JANUARY)
+          .and("February", Month.FEBRUARY)
+          .and("March", Month.MARCH)
+          .and("April", Month.APRIL)
+          .and("May", Month.MAY)
+          .and("June", Month.JUNE)
+          .and("July", Month.JULY)
+          .and("August", Month.AUGUST)
+          .and("September", Month.SEPTEMBER)
+          .and("October", Month.OCTOBER)
+          .and("November", Month.NOVEMBER)
+          .and("December", Month.DECEMBER);
+  public static final KeywordSet<String> HOLIDAYS =
+      new KeywordSet<>("england-and-wales")
+          .and("england-and-wales", "england-and-wales")
+          .and("scotland", "scotland")
+          .and("northern-ireland", "northern-ireland");
+
+  private KeywordSet(T otherwise) {
+    this(Map.of(), otherwise);
+  }
+
+  private KeywordSet<T> and(String word, T meaning) {
+    Map<String, T> more = new LinkedHashMap<>(meanings);
+    more.put(word, meaning);
+    return new KeywordSet<>(more, otherwise);
+  }
+
+  /**
+   * Returns a keyword's value, or the default if it is absent. An unknown keyword is reported as an
+   * error.
+   */
+  public T of(Optional<YamlNode.Text> text, ErrorCollector defects) {
+    return text.map(t -> of(t, defects)).orElse(otherwise);
+  }
+
+  private T of(YamlNode.Text text, ErrorCollector defects) {
+    T meaning = meanings.get(text.text());
+    if (meaning == null) {
+      defects.add(
+          text.place(),
+          Kind.NOT_ONE_OF,
+          text.text(),
+          String.join(", ", meanings.keySet()),
+          defects.nearest(text.text(), meanings.keySet()));
+      return otherwise;
+    }
+    return meaning;
+  }
+}

@@ -1,0 +1,26 @@
+package org.candour.config.parser;
+
+import java.util.Optional;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.framework.Occasion;
+
+/** Parses an occasion: an event that can trigger a requirement outside any review. */
+public final class OccasionParser {
+  private final FrameworkParseContext known;
+
+  public OccasionParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  public Occasion occasion(YamlSection section) {
+    Optional<YamlNode.Text> review = section.optionalText("review");
+    Optional<YamlNode.Text> step =
+        review.isPresent() ? section.optionalText("step") : Optional.empty();
+    return new Occasion(
+        section.id(),
+        section.text("name"),
+        review.map(id -> known.names().check(SymbolKind.REVIEW, id)),
+        step.map(YamlNode.Text::text));
+  }
+}

@@ -1,0 +1,125 @@
+package org.candour.config.parser;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.rule.Rule;
+
+/**
+ * Parses the questions asked at one point. A question with a fact's id and no name asks for that
+ * fact, and its answer becomes the fact's value. Any other question needs its own id.
+ */
+final class QuestionListParser {
+  private final FrameworkParseContext known;
+
+  QuestionListParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  /** Parses {@code asks}. A question's {@code for} may name only the given options. */
+  List<PathwayQuestion> asks(YamlSection section, Set<String> options) {
+    List<Reference> references = new ArrayList<>();
+    Map<String, PathwayQuestion> asks =
+        section.subsections("asks", s -> ask(s, options, references));
+    for (Reference reference : references) {
+      Set<String> others = new HashSet<>(asks.keySet());
+      others.remove(reference.from());
+      if (!others.contains(reference.to().text())) {
+        known.names().reportUnresolved("question", reference.to(), others);
+      }
+    }
+    return List.copyOf(asks.values());
+  }
+
+  /** One question naming another, which is checked once all of them are read. */
+  private record Reference(String from, YamlNode.Text to) {}
+
+  private PathwayQuestion ask(
+      YamlSection section, Set<String> options, List<Reference> references) {
+    Optional<Field> fact = section.has("name") ? Optional.empty() : known.fact(section.id());
+    Field field = fact.orElseGet(() -> question(section));
+    Optional<Rule> rule = known.rules().optionalRule(section);
+    Optional<Criterion> when = new CriterionParser(known).parseOptional(section, "when");
+    Optional<YamlNode.Text> alternative = section.optionalText("unless answered");
+    alternative.ifPresent(id -> references.add(new Reference(section.id(), id)));
+    return new PathwayQuestion(
+        field,
+        rule,
+        forOptions(section, options),
+        when,
+        mustBe(section, field),
+        each(section, field),
+        alternative.map(YamlNode.Text::text));
+  }
+
+  /**
+   * Parses {@code one for each}: the fact whose every row needs a row here. Both must be repeating
+   * groups.
+   */
+  private Optional<Field> each(YamlSection section, Field field) {
+    Optional<YamlNode.Text> id = section.optionalText("one for each");
+    id.ifPresent(text -> known.names().check(SymbolKind.FACT, text));
+    Optional<Field> fact = id.flatMap(text -> known.fact(text.text()));
+    Stream.concat(fact.stream(), fact.stream().map(otherField -> field))
+        .filter(otherField -> otherField.parts().isEmpty())
+        .limit(1)
+        .forEach(
+            otherField ->
+                section.reportError(
+                    Kind.NOT_TOGETHER,
+                    "one for each",
+                    "“" + otherField.label() + "”, which takes one"));
+    return fact;
+  }
+
+  /**
+   * Parses a standalone question. A section with none of a question's keys is treated as a
+   * reference to a fact.
+   */
+  private Field question(YamlSection section) {
+    FieldParser part = new FieldParser(known);
+    if (known.fact(section.id()).isPresent()) {
+      known
+          .defects()
+          .add(section.place(), Kind.NAME_TWICE, section.id(), "a fact", "a question of its own");
+    }
+    if (FieldParser.KEYS.stream().noneMatch(section::peek)) {
+      known.names().check(SymbolKind.FACT, new YamlNode.Text(section.place(), section.id()));
+      return part.placeholder(section.id());
+    }
+    return part.field(section.id(), section);
+  }
+
+  private Set<String> forOptions(YamlSection section, Set<String> options) {
+    Set<String> read = new HashSet<>();
+    for (YamlNode.Text option : section.texts("for")) {
+      if (!options.contains(option.text())) {
+        known.names().reportUnresolved("option", option, options);
+      }
+      read.add(option.text());
+    }
+    return read;
+  }
+
+  private Set<String> mustBe(YamlSection section, Field field) {
+    Set<String> read = new HashSet<>();
+    for (YamlNode.Text answer : section.texts("must be")) {
+      if (field.kind() == FieldKind.YES_NO || field.kind() == FieldKind.CHOICE) {
+        new FieldParser(known).checkAnswer(field, answer);
+      }
+      read.add(answer.text());
+    }
+    return read;
+  }
+}

@@ -1,0 +1,66 @@
+package org.candour.config.parser;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.pathway.ReminderSchedule;
+import org.candour.domain.pathway.ReminderSchedule.Reminder;
+import org.candour.domain.rule.Rule;
+
+/**
+ * Parses the reminder schedule of a framework or of one step, including any additional recipients.
+ */
+public final class RemindersParser {
+  private static final String RUNGS = "rungs";
+  private static final String BEFORE = "working days before";
+  private static final String AFTER = "working days after";
+
+  private final FrameworkParseContext known;
+
+  public RemindersParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  /** Parses {@code reminders}; empty if the key is absent. */
+  public Optional<ReminderSchedule> reminders(YamlSection section) {
+    return section.subsection("reminders", this::ladder);
+  }
+
+  private ReminderSchedule ladder(YamlSection section) {
+    Rule rule = known.rules().of(section);
+    section.required(RUNGS);
+    List<Reminder> all =
+        section.items(RUNGS).stream()
+            .map(node -> YamlSection.read(node, known.defects(), this::reminder))
+            .toList();
+    if (all.isEmpty() && section.peek(RUNGS)) {
+      section.reportError(Kind.NO_PARTS, RUNGS);
+    }
+    return new ReminderSchedule(Optional.of(rule), all);
+  }
+
+  private Reminder reminder(YamlSection section) {
+    if (!section.has(AFTER)) {
+      return Reminder.before(section.required(BEFORE).map(node -> days(section, node)).orElse(1));
+    }
+    return new Reminder(
+        section.node(AFTER).map(node -> days(section, node)).orElse(1),
+        true,
+        new OwnerParser(known).all(section, "tells"),
+        section.flag("of the agency that owes it", false));
+  }
+
+  private int days(YamlSection section, YamlNode node) {
+    Optional<YamlNode.Text> text = section.text(node);
+    if (text.isPresent() && !text.get().text().matches("[1-9][0-9]?")) {
+      known
+          .defects()
+          .add(
+              text.get().place(), Kind.BAD_VALUE, text.get().text(), "a whole number from 1 to 99");
+      return 1;
+    }
+    return text.map(otherText -> Integer.parseInt(otherText.text())).orElse(1);
+  }
+}

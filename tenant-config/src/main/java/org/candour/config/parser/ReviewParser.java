@@ -1,0 +1,104 @@
+package org.candour.config.parser;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.pathway.Prohibition;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.domain.rule.Rule;
+
+/** Parses a review type: its tests, referral and steps. */
+public final class ReviewParser {
+  private final FrameworkParseContext known;
+
+  public ReviewParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  public java.util.Map<String, ReviewType> reviews(YamlSection root) {
+    return root.entries("reviews", node -> review(node, new StepSymbolTable(node, known.names())));
+  }
+
+  private ReviewType review(YamlNode node, StepSymbolTable steps) {
+    return YamlSection.read(node, known.defects(), section -> review(section, steps));
+  }
+
+  private ReviewType review(YamlSection section, StepSymbolTable steps) {
+    CriterionParser criteria = new CriterionParser(known);
+    Rule rule = known.rules().of(section);
+    StepParser step = new StepParser(known, steps);
+    return new ReviewType(
+        section.id(),
+        section.text("name"),
+        section.text("concept"),
+        rule,
+        criteria.parseOptional(section, "for"),
+        List.copyOf(section.subsections("tests", this::test).values()),
+        section
+            .required("referral")
+            .map(n -> YamlSection.read(n, known.defects(), this::referral))
+            .orElse(
+                new ReviewType.Referral(rule, List.of(), Set.of(), List.of(), Optional.empty())),
+        List.copyOf(section.subsections("steps", step::step).values()),
+        List.copyOf(section.subsections("prohibits", s -> prohibition(s, steps)).values()),
+        section.optionalText("until").map(text -> FrameworkDateParser.parse(text, known.defects())),
+        step.blind(),
+        section.optionalText("otherwise").map(YamlNode.Text::text),
+        step.mails());
+  }
+
+  private Prohibition prohibition(YamlSection section, StepSymbolTable steps) {
+    return new Prohibition(
+        known.rules().of(section),
+        section.text("name"),
+        new CriterionParser(known).parseOptional(section, "when"),
+        new StepOutcomeParser(Optional.of(steps)).moves(section, "steps"));
+  }
+
+  private WeightedCriterion test(YamlSection section) {
+    return new WeightedCriterion(
+        known.rules().of(section),
+        section.text("name"),
+        KeywordSet.STRENGTHS.of(
+            section.required("strength").flatMap(section::text), known.defects()),
+        new CriterionParser(known).parseInline(section));
+  }
+
+  /**
+   * Reports a time limit written on the referral itself. It belongs on a duty marked {@code done by
+   * referral}.
+   */
+  private static void rejectTimeLimit(YamlSection section) {
+    Stream.of("limits", "within", "between", "earliest of")
+        .filter(section::peek)
+        .findFirst()
+        .ifPresent(
+            key -> {
+              section.elsewhere(
+                  key,
+                  "Write a duty below “steps” with “done by referral: yes”, and the time limit"
+                      + " there.");
+              List.of("of", "target", "extension").stream()
+                  .filter(section::peek)
+                  .forEach(section::has);
+            });
+  }
+
+  private ReviewType.Referral referral(YamlSection section) {
+    rejectTimeLimit(section);
+    section.optionalText("event");
+    Set<String> facts = new LinkedHashSet<>();
+    section.texts("facts").forEach(id -> facts.add(known.names().check(SymbolKind.FACT, id)));
+    return new ReviewType.Referral(
+        known.rules().of(section),
+        new OwnerParser(known).all(section, "by"),
+        facts,
+        new QuestionListParser(known).asks(section, Set.of()),
+        section.optionalText("reason").map(known.rules()::resolve));
+  }
+}

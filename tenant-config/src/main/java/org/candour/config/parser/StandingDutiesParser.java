@@ -1,0 +1,64 @@
+package org.candour.config.parser;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.RecurringDuty;
+
+/** Parses the standing duties, which belong to no review, at the top level and in bodies. */
+public final class StandingDutiesParser {
+  private final FrameworkParseContext known;
+  private final Map<String, RecurringDuty> all = new LinkedHashMap<>();
+
+  StandingDutiesParser(FrameworkParseContext known) {
+    this.known = known;
+  }
+
+  /** Parses the top-level {@code duties}. Duty ids are unique across the whole framework. */
+  public void read(YamlSection root) {
+    root.subsections("duties", section -> duty(section, Optional.empty()));
+  }
+
+  /** Parses the duties declared in a body. */
+  public void ofBody(YamlSection body) {
+    body.subsections("duties", section -> duty(section, Optional.of(body.id())));
+  }
+
+  public Map<String, RecurringDuty> all() {
+    return all;
+  }
+
+  private RecurringDuty duty(YamlSection section, Optional<String> body) {
+    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    FrequencyParser part = new FrequencyParser(known);
+    RecurringDuty duty =
+        new RecurringDuty(
+            section.id(),
+            section.text("duty"),
+            known.rules().of(section),
+            new OwnerParser(known).who(section),
+            section.texts("tells").stream()
+                .map(new OwnerParser(known)::recipient)
+                .map(Owner::name)
+                .toList(),
+            part.frequencies(section),
+            part.since(section),
+            body);
+    RecurringDuty other = all.putIfAbsent(duty.id(), duty);
+    if (other != null) {
+      known
+          .defects()
+          .add(
+              section.place(),
+              Kind.NAME_TWICE,
+              duty.id(),
+              "the duty “" + other.name() + "”",
+              "the duty “" + duty.name() + "”");
+    }
+    return duty;
+  }
+}

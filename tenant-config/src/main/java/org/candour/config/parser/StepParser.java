@@ -1,0 +1,276 @@
+package org.candour.config.parser;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.OutcomeEffect;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.StepMailSettings;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.rule.Rule;
+
+/** Parses one step of a review: a duty, a decision or an endorsement. */
+final class StepParser {
+  private static final String NOT_SET = "not set";
+  private static final String AGREES = "a manager agrees first";
+
+  private final FrameworkParseContext known;
+  private final StepSymbolTable steps;
+  private final Map<String, Set<String>> blind = new LinkedHashMap<>();
+  private final Map<String, StepMailSettings> mails = new LinkedHashMap<>();
+
+  StepParser(FrameworkParseContext known, StepSymbolTable steps) {
+    this.known = known;
+    this.steps = steps;
+  }
+
+  /** Returns, by step, the steps that are hidden from its owner. */
+  Map<String, Set<String>> blind() {
+    return blind;
+  }
+
+  /** Returns the step-specific email settings, by step. */
+  Map<String, StepMailSettings> mails() {
+    return mails;
+  }
+
+  Step step(YamlSection section) {
+    Set<String> unseen =
+        section.texts("blind to").stream().map(steps::check).collect(Collectors.toSet());
+    if (!unseen.isEmpty()) {
+      blind.put(section.id(), unseen);
+    }
+    if (section.has("decision")) {
+      return decision(section);
+    }
+    return section.has("endorsement") ? endorsement(section) : duty(section);
+  }
+
+  Step duty(YamlSection section) {
+    checkIdentity(section);
+    List<Option> answers = new FieldParser(known).options(section, "answers");
+    boolean byReferral = section.flag("done by referral", false);
+    if (byReferral && !answers.isEmpty()) {
+      section.reportError(Kind.NOT_TOGETHER, "done by referral", "answers");
+    }
+    notice(section);
+    Common common = common(section, answers.stream().map(Option::id).collect(Collectors.toSet()));
+    return new Step.Obligation(
+        section.id(),
+        section.text("duty"),
+        common.rule(),
+        common.guard(),
+        common.limits(),
+        common.owner(),
+        common.asks(),
+        answers,
+        section.texts("tells").stream().map(new OwnerParser(known)::recipient).toList(),
+        byReferral,
+        involving(section, answers.stream().map(Option::id).collect(Collectors.toSet())),
+        needsManagerApproval(section, common.owner()));
+  }
+
+  /** Parses the text of the notification email, which requires recipients under {@code tells}. */
+  private void notice(YamlSection section) {
+    Optional<String> says = section.optionalText("notice says").map(YamlNode.Text::text);
+    if (says.isPresent()) {
+      mails.put(section.id(), new StepMailSettings(Optional.empty(), says));
+      if (!section.peek("tells")) {
+        section.reportError(Kind.MISSING, "tells");
+      }
+    }
+  }
+
+  /**
+   * Parses whether a manager must approve first, which is valid only for a step answered by each
+   * agency.
+   */
+  private static boolean needsManagerApproval(YamlSection section, Owner owner) {
+    boolean asked = section.flag(AGREES, false);
+    if (asked && !(owner instanceof Owner.ByAgency)) {
+      section.reportError(Kind.NOT_TOGETHER, AGREES, "who: " + owner.name());
+    }
+    return asked;
+  }
+
+  /** Parses the answers that mark an agency as involved. */
+  private Set<String> involving(YamlSection section, Set<String> answers) {
+    List<YamlNode.Text> listed = section.texts("involves");
+    listed.stream()
+        .filter(answer -> !answers.contains(answer.text()))
+        .forEach(answer -> known.names().reportUnresolved("answer", answer, answers));
+    return listed.stream().map(YamlNode.Text::text).collect(Collectors.toSet());
+  }
+
+  private Step decision(YamlSection section) {
+    checkIdentity(section);
+    Map<String, DecisionOption> options = section.entries("options", this::choice);
+    Common common = common(section, options.keySet());
+    if (options.isEmpty()) {
+      section.reportError(Kind.MISSING, "options");
+    }
+    return new Step.Decision(
+        section.id(),
+        section.text("decision"),
+        common.rule(),
+        common.guard(),
+        common.limits(),
+        common.owner(),
+        common.asks(),
+        List.copyOf(options.values()),
+        ladder(section),
+        section.flag("recommends", false),
+        section.optionalText("business").map(YamlNode.Text::text),
+        businessWhen(section));
+  }
+
+  /** Parses the condition under which the decision counts as its kind of business. */
+  private Optional<Criterion> businessWhen(YamlSection section) {
+    if (section.peek("business when") && !section.peek("business")) {
+      section.reportError(Kind.MISSING, "business");
+    }
+    return new CriterionParser(known).parseOptional(section, "business when");
+  }
+
+  /** Parses the escalation path. The key is required, even if its value is "not set". */
+  private Optional<String> ladder(YamlSection section) {
+    return section
+        .required("if they disagree")
+        .flatMap(section::text)
+        .filter(text -> !text.text().equals(NOT_SET))
+        .map(text -> known.names().check(SymbolKind.LADDER, text));
+  }
+
+  private DecisionOption choice(YamlNode node) {
+    if (node instanceof YamlNode.Text text) {
+      String id = text.place().path().substring(text.place().path().lastIndexOf('.') + 1);
+      return new DecisionOption(id, text.text(), Optional.empty(), Optional.empty(), Set.of());
+    }
+    return YamlSection.read(
+        node,
+        known.defects(),
+        s ->
+            new DecisionOption(
+                s.id(),
+                s.text("name"),
+                new CriterionParser(known).parseOptional(s, "when"),
+                known.rules().optionalRule(s),
+                s.texts("counts as").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
+                sequel(s)));
+  }
+
+  private OutcomeEffect sequel(YamlSection section) {
+    return new OutcomeEffect(
+        section.texts("reopens").stream().map(steps::check).collect(Collectors.toSet()),
+        section.flag("closes", false));
+  }
+
+  private Step endorsement(YamlSection section) {
+    checkIdentity(section);
+    String decision = section.optionalText("on").map(YamlNode.Text::text).orElse("");
+    Map<String, EndorsementOutcome> outcomes =
+        section.subsections("outcomes", outcome -> outcome(outcome, decision));
+    Common common = common(section, outcomes.keySet());
+    return new Step.Endorsement(
+        section.id(),
+        section.text("endorsement"),
+        common.rule(),
+        common.guard(),
+        common.limits(),
+        common.owner(),
+        common.asks(),
+        section.required("on").flatMap(section::text).map(steps::check).orElse(""),
+        List.copyOf(outcomes.values()),
+        KeywordSet.SILENCE.of(
+            section.required("silence means").flatMap(section::text), known.defects()),
+        section
+            .optionalText("returns")
+            .map(text -> KeywordSet.TIMES.of(Optional.of(text), known.defects())));
+  }
+
+  private EndorsementOutcome outcome(YamlSection section, String decision) {
+    Optional<String> instead =
+        section.optionalText("decides instead").map(option -> steps.checkOutcome(decision, option));
+    if (instead.isPresent()
+        && section.node("then").orElse(null) instanceof YamlNode.Text then
+        && then.text().equals("goes back")) {
+      section.reportError(Kind.NOT_TOGETHER, "decides instead", "then: goes back");
+    }
+    boolean restStands = section.flag("the rest stands", false);
+    if (restStands
+        && section.node("then").orElse(null) instanceof YamlNode.Text then
+        && then.text().equals("goes on")) {
+      section.reportError(Kind.NOT_TOGETHER, "the rest stands", "then: goes on");
+    }
+    return new EndorsementOutcome(
+        section.id(),
+        section.text("name"),
+        KeywordSet.EFFECTS.of(section.required("then").flatMap(section::text), known.defects()),
+        sequel(section),
+        section.texts("rules out").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
+        instead,
+        restStands);
+  }
+
+  private void checkIdentity(YamlSection section) {
+    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    section.optionalText("event");
+  }
+
+  private Common common(YamlSection section, Set<String> options) {
+    Rule rule = known.rules().of(section);
+    StepMailSettings stepMailSettings =
+        new StepMailSettings(
+            new RemindersParser(known).reminders(section),
+            Optional.ofNullable(mails.get(section.id())).flatMap(StepMailSettings::notice));
+    if (stepMailSettings.reminders().isPresent()) {
+      mails.put(section.id(), stepMailSettings);
+    }
+    return new Common(
+        rule,
+        new GuardParser(known, steps).guard(section),
+        new TimeLimitParser(known, steps).limits(section, rule),
+        new OwnerParser(known).who(section),
+        asks(section, rule, options));
+  }
+
+  /** Returns the step's questions, followed by its {@code must contain} confirmations. */
+  private List<PathwayQuestion> asks(YamlSection section, Rule rule, Set<String> options) {
+    List<PathwayQuestion> all =
+        new ArrayList<>(new QuestionListParser(known).asks(section, options));
+    section
+        .entries("must contain", node -> new RequiredContentParser(known, rule).ask(node))
+        .values()
+        .forEach(
+            ask -> {
+              if (all.stream().anyMatch(other -> other.field().id().equals(ask.field().id()))) {
+                section.reportError(
+                    Kind.NAME_TWICE, ask.field().id(), "a question", "what it must contain");
+              }
+              all.add(ask);
+            });
+    return all;
+  }
+
+  /** The properties shared by every kind of step. */
+  private record Common(
+      Rule rule,
+      StepGuard guard,
+      List<TimeLimit> limits,
+      Owner owner,
+      List<PathwayQuestion> asks) {}
+}

@@ -1,0 +1,169 @@
+package org.candour.config.parser;
+
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.yaml.YamlNode;
+
+/**
+ * The ids that a framework declares, with their display names. They are collected in a first pass,
+ * so that a reference may precede its declaration.
+ */
+public final class SymbolTable {
+  private static final Pattern SLUG = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
+  private static final Pattern NON_ID_CHARACTERS = Pattern.compile("[^a-z0-9]+");
+  private static final int MAX_ID_LENGTH = 60;
+
+  /** The maximum number of candidate ids listed in an error. */
+  private static final int MAX_CANDIDATES = 12;
+
+  private final Map<SymbolKind, Map<String, String>> all = new EnumMap<>(SymbolKind.class);
+  private final ErrorCollector defects;
+
+  SymbolTable(YamlNode.Keys root, ErrorCollector defects) {
+    this.defects = defects;
+    for (SymbolKind kind : SymbolKind.values()) {
+      Map<String, String> ids = new LinkedHashMap<>();
+      if (root.at(kind.part()).orElse(null) instanceof YamlNode.Keys part) {
+        part.entries().forEach((id, entry) -> ids.put(id, displayName(id, entry.value())));
+        part.entries().forEach((id, entry) -> validateDeclaration(kind, id, entry));
+      }
+      all.put(kind, ids);
+    }
+  }
+
+  private static String displayName(String id, YamlNode value) {
+    YamlNode name = value instanceof YamlNode.Keys keys ? keys.at("name").orElse(value) : value;
+    return name instanceof YamlNode.Text text ? text.text() : id;
+  }
+
+  private void validateDeclaration(SymbolKind kind, String id, YamlNode.Entry entry) {
+    if (kind != SymbolKind.DOCUMENT) {
+      checkIdFormat(new YamlNode.Text(entry.key(), id));
+    }
+    if (kind.canBeOwner()) {
+      all.forEach(
+          (other, ids) -> {
+            if (other.canBeOwner() && ids.containsKey(id)) {
+              defects.add(entry.key(), Kind.NAME_TWICE, id, withArticle(other), withArticle(kind));
+            }
+          });
+    }
+  }
+
+  private static String withArticle(SymbolKind kind) {
+    return (kind == SymbolKind.AGENCY ? "an " : "a ") + kind.word();
+  }
+
+  /** Validates the format of an id. */
+  public void checkIdFormat(YamlNode.Text id) {
+    if (id.text().length() > MAX_ID_LENGTH || !SLUG.matcher(id.text()).matches()) {
+      String meant = NON_ID_CHARACTERS.matcher(id.text().toLowerCase(Locale.UK)).replaceAll("-");
+      defects.add(
+          id.place(),
+          Kind.BAD_VALUE,
+          id.text(),
+          "an id of small letters, digits and hyphens",
+          SLUG.matcher(meant).matches() && meant.length() <= MAX_ID_LENGTH ? meant : "");
+    }
+  }
+
+  /** Returns an id's display name, or the id itself if it is unknown. */
+  public String displayName(SymbolKind kind, String id) {
+    return ids(kind).getOrDefault(id, id);
+  }
+
+  public boolean has(SymbolKind kind, String id) {
+    return ids(kind).containsKey(id);
+  }
+
+  /** Returns the id, reporting an error if it is not declared with this kind. */
+  public String check(SymbolKind kind, YamlNode.Text id) {
+    if (!has(kind, id.text())) {
+      reportUnresolved(kind.word(), id, ids(kind).keySet());
+    }
+    return id.text();
+  }
+
+  /**
+   * Returns the kind of owner that an id names. Reports an error and returns empty if it is
+   * unknown.
+   */
+  public Optional<SymbolKind> owner(YamlNode.Text id) {
+    Optional<SymbolKind> kind =
+        Arrays.stream(SymbolKind.values())
+            .filter(SymbolKind::canBeOwner)
+            .filter(k -> has(k, id.text()))
+            .findFirst();
+    if (kind.isEmpty()) {
+      Set<String> known =
+          Arrays.stream(SymbolKind.values())
+              .filter(SymbolKind::canBeOwner)
+              .flatMap(k -> ids(k).keySet().stream())
+              .collect(Collectors.toSet());
+      reportUnresolved("post, body, agency, tag or party outside the service", id, known);
+    }
+    return kind;
+  }
+
+  /**
+   * Looks up an owner's id by display name, with or without an article. Also resolves "chair of" a
+   * body.
+   */
+  Optional<String> findIdByName(String words) {
+    String plain = plain(words);
+    return plain.startsWith("chair of ")
+        ? named(SymbolKind.BODY, plain(plain.substring("chair of ".length())))
+            .map("chair of "::concat)
+        : Arrays.stream(SymbolKind.values())
+            .filter(kind -> kind.canBeOwner() && kind != SymbolKind.TAG)
+            .flatMap(kind -> named(kind, plain).stream())
+            .findFirst();
+  }
+
+  private Optional<String> named(SymbolKind kind, String plain) {
+    return ids(kind).entrySet().stream()
+        .filter(declaration -> plain(declaration.getValue()).equals(plain))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  private static String plain(String words) {
+    return words.strip().toLowerCase(Locale.UK).replaceFirst("^(the|an?) ", "");
+  }
+
+  /** Warns that an item is referred to by its display name instead of its id. */
+  void warnNameInsteadOfId(YamlNode.Text words, String id) {
+    defects.add(words.place(), Kind.NAMED_BY_WORDS, words.text(), id);
+  }
+
+  /** Reports an unresolved reference, with suggestions. */
+  public void reportUnresolved(String what, YamlNode.Text id, Set<String> known) {
+    if (defects.isFull()) {
+      defects.add(id.place(), Kind.DANGLING, what, id.text());
+      return;
+    }
+    String near = defects.nearest(id.text(), known);
+    String other =
+        Arrays.stream(SymbolKind.values())
+            .filter(kind -> !kind.word().equals(what) && has(kind, id.text()))
+            .map(SymbolTable::withArticle)
+            .findFirst()
+            .orElse("");
+    String all = known.size() > MAX_CANDIDATES ? "" : String.join(", ", new TreeSet<>(known));
+    defects.add(id.place(), Kind.DANGLING, what, id.text(), near, other, all);
+  }
+
+  private Map<String, String> ids(SymbolKind kind) {
+    return all.getOrDefault(kind, Map.of());
+  }
+}

@@ -1,0 +1,265 @@
+package org.candour.config.prose;
+
+import java.time.format.TextStyle;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.body.AgendaItem;
+import org.candour.domain.body.Body;
+import org.candour.domain.body.ChairNotSet;
+import org.candour.domain.body.MeetingProgramme;
+import org.candour.domain.body.Seat;
+import org.candour.domain.framework.BusinessRules;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.quorum.Quorum;
+import org.candour.domain.quorum.QuorumNotSet;
+import org.candour.domain.quorum.vote.CastingVote;
+import org.candour.domain.quorum.vote.Voting;
+import org.candour.domain.quorum.vote.VotingNotSet;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
+
+/** Builds the plain-English chapter for a body: its seats, chair, quorum and voting method. */
+final class BodyChapterBuilder {
+  private static final String BINDS = " It binds only once you adopt it.";
+  private static final String ADOPTED =
+      "Your documents set none; you adopted this recommendation. ";
+
+  private final FrameworkDisplayNames naming;
+  private final Constitution constitution;
+  private final Body body;
+  private final ClauseCollector clauses;
+
+  BodyChapterBuilder(FrameworkDisplayNames naming, Constitution constitution) {
+    this.naming = naming;
+    this.constitution = constitution;
+    this.body = constitution.body();
+    this.clauses = new ClauseCollector(naming, "bodies." + body.id());
+  }
+
+  PolicyChapter chapter() {
+    describeAliases();
+    describeSeats();
+    describeChair();
+    quorum(clauses.forKey("quorum"), "Quorum", constitution.quorum(), constitution.quorumRule());
+    voting(
+        clauses.forKey("decides by"),
+        "How it decides",
+        constitution.voting(),
+        constitution.votingRule());
+    constitution.business().forEach(this::business);
+    constitution.meetings().forEach(this::describeMeetings);
+    constitution.agenda().items().forEach(this::item);
+    return new PolicyChapter(
+        "body-" + body.id(), body.name(), clauses.at(), clauses.all(), List.of());
+  }
+
+  private void describeMeetings(MeetingProgramme programme) {
+    clauses
+        .forKey("meetings")
+        .addStatement(
+            programme.rule(),
+            "When it meets",
+            "It meets "
+                + programme.words()
+                + GeneralChaptersBuilder.since(programme.since())
+                + ".");
+  }
+
+  private void item(AgendaItem item) {
+    List<String> months =
+        item.months().stream()
+            .sorted()
+            .map(m -> m.getDisplayName(TextStyle.FULL, Locale.UK))
+            .toList();
+    clauses
+        .forKey("agenda." + item.id())
+        .addStatement(
+            item.rule(),
+            "What stands on its agenda",
+            item.words()
+                + (months.isEmpty() ? ", at every meeting" : ", in " + Sentence.and(months)));
+  }
+
+  private Rule rule() {
+    return body.rule().orElseThrow(() -> new IllegalStateException(body.id() + " has no rule"));
+  }
+
+  private void describeAliases() {
+    if (!body.aliases().isEmpty()) {
+      clauses
+          .forKey("also called")
+          .addStatement(rule(), "Names", "It is also called " + Sentence.and(body.aliases()) + ".");
+    }
+  }
+
+  private void describeSeats() {
+    List<Seat> plain = body.seats().stream().filter(seat -> seat.rule().isEmpty()).toList();
+    if (!plain.isEmpty()) {
+      clauses
+          .forKey("seats")
+          .addStatement(
+              rule(),
+              "Who sits",
+              "It has "
+                  + seats(plain.size())
+                  + (plain.size() < body.seats().size() ? " of this kind" : "")
+                  + ". Unless more is said, a seat "
+                  + SeatDescriber.USUAL
+                  + ":",
+              plain.stream().map(seat -> new SeatDescriber(naming, seat).describe()).toList());
+    }
+    body.seats().forEach(this::seat);
+    new EligibilityDescriber(naming, body.eligibility(), "to any seat of it")
+        .addTo(clauses, rule());
+  }
+
+  private static String seats(int count) {
+    return count == 1 ? "one seat" : count + " seats";
+  }
+
+  private void seat(Seat seat) {
+    seat.rule()
+        .ifPresent(
+            rule ->
+                clauses
+                    .forKey("seats." + seat.id())
+                    .addStatement(
+                        rule,
+                        "Who sits",
+                        "This seat, unless more is said, " + SeatDescriber.USUAL + ":",
+                        List.of(new SeatDescriber(naming, seat).describe())));
+    new EligibilityDescriber(
+            naming, seat.eligibility(), "to the seat " + FrameworkDisplayNames.quoted(seat.name()))
+        .addTo(clauses.forKey("seats." + seat.id()), seat.rule().orElseGet(this::rule));
+  }
+
+  private void describeChair() {
+    RuleDescription saying = body.chair().describe(naming.register(), naming.facts());
+    if (body.chair() instanceof ChairNotSet) {
+      clauses.forKey("chair").addNotSet(rule(), "Who chairs", saying.says());
+    } else {
+      clauses
+          .forKey("chair")
+          .addStatement(constitution.chairRule().orElseGet(this::rule), "Who chairs", saying);
+    }
+  }
+
+  private void quorum(ClauseCollector clauses, String topic, Quorum quorum, Optional<Rule> rule) {
+    if (quorum instanceof QuorumNotSet silence) {
+      notSet(clauses, silence, topic);
+    } else {
+      clauses.addStatement(rule.orElseGet(this::rule), topic, describeRequirements(quorum));
+    }
+  }
+
+  private void notSet(ClauseCollector clauses, QuorumNotSet silence, String topic) {
+    Optional<RuleDescription> recommended =
+        silence.recommended().map(BodyChapterBuilder::describeRequirements);
+    if (silence.adopted() && recommended.isPresent()) {
+      this.clauses
+          .forKey("recommended quorum")
+          .addStatement(
+              rule(), topic, ADOPTED + recommended.get().says(), recommended.get().parts());
+      return;
+    }
+    clauses.addNotSet(rule(), topic, QuorumNotSet.silent().words());
+    recommended.ifPresent(
+        saying ->
+            this.clauses
+                .forKey("recommended quorum")
+                .addStatement(
+                    rule(), topic, "Recommended: " + saying.says() + BINDS, saying.parts()));
+  }
+
+  /** Describes a quorum. A compound quorum becomes a list. */
+  private static RuleDescription describeRequirements(Quorum quorum) {
+    String who =
+        " Only members and their deputies count, each person once."
+            + FrameworkDisplayNames.online(quorum);
+    return quorum.parts().isEmpty()
+        ? RuleDescription.of(quorum.words() + who)
+        : new RuleDescription(
+            "All of these must be met." + who, parts(quorum).map(RuleDescription::of).toList());
+  }
+
+  private static Stream<String> parts(Quorum quorum) {
+    return quorum.parts().isEmpty()
+        ? Stream.of(quorum.words())
+        : quorum.parts().stream().flatMap(BodyChapterBuilder::parts);
+  }
+
+  private void voting(ClauseCollector clauses, String topic, Voting voting, Optional<Rule> rule) {
+    if (voting instanceof VotingNotSet silence) {
+      notSet(clauses, silence, topic);
+    } else {
+      clauses.addStatement(rule.orElseGet(this::rule), topic, voting.words(), weights(voting));
+      if (voting instanceof CastingVote casting && casting.onlyWhen().isPresent()) {
+        clauses
+            .forKey("casting vote.when")
+            .addStatement(
+                rule.orElseGet(this::rule),
+                topic,
+                casting
+                    .onlyWhen()
+                    .get()
+                    .describe(naming.facts())
+                    .after("The chair has a casting vote only where"));
+      }
+    }
+  }
+
+  private void notSet(ClauseCollector clauses, VotingNotSet silence, String topic) {
+    Optional<Voting> recommended = silence.recommended();
+    if (silence.adopted() && recommended.isPresent()) {
+      this.clauses
+          .forKey("recommended way to decide")
+          .addStatement(
+              rule(), topic, ADOPTED + recommended.get().words(), weights(recommended.get()));
+      return;
+    }
+    clauses.addNotSet(rule(), topic, VotingNotSet.silent().words());
+    recommended.ifPresent(
+        voting ->
+            this.clauses
+                .forKey("recommended way to decide")
+                .addStatement(
+                    rule(), topic, "Recommended: " + voting.words() + BINDS, weights(voting)));
+  }
+
+  private List<RuleDescription> weights(Voting voting) {
+    return body.seats().stream()
+        .filter(seat -> voting.weights().containsKey(seat.id()))
+        .map(
+            seat ->
+                RuleDescription.of(
+                    seat.name() + ": the vote weighs " + voting.weights().get(seat.id())))
+        .toList();
+  }
+
+  private void business(String id, BusinessRules business) {
+    String topic = business.name();
+    ClauseCollector businessClauses = clauses.forKey("business." + id);
+    business
+        .quorum()
+        .ifPresent(
+            quorum ->
+                quorum(businessClauses.forKey("quorum"), topic, quorum, business.quorumRule()));
+    business
+        .voting()
+        .ifPresent(
+            voting ->
+                voting(businessClauses.forKey("decides by"), topic, voting, business.votingRule()));
+    Rule rule = business.quorumRule().or(business::votingRule).orElseGet(this::rule);
+    if (business.quorum().isEmpty()) {
+      businessClauses.forKey("quorum").addStatement(rule, topic, "The quorum is that of the body.");
+    }
+    if (business.voting().isEmpty()) {
+      businessClauses
+          .forKey("decides by")
+          .addStatement(rule, topic, "It is decided as the body decides.");
+    }
+  }
+}

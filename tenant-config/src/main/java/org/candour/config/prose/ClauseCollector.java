@@ -1,0 +1,98 @@
+package org.candour.config.prose;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.candour.domain.framework.AdditionalRules;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.RuleDescription;
+
+/** Collects a chapter's statements, grouped by rule in order of first appearance. */
+final class ClauseCollector {
+  private final FrameworkDisplayNames naming;
+  private final Map<Rule, List<PolicyStatement>> statementsByRule;
+  private final Predicate<AdditionalRules> additionalRuleFilter;
+  private final String at;
+
+  /** Creates a collector for a document path and everything under it. */
+  ClauseCollector(FrameworkDisplayNames naming, String path) {
+    this(naming, path, additionalRules -> additionalRules.within(path));
+  }
+
+  /**
+   * Creates a collector for a document path, with a filter that selects the additional rules to
+   * include.
+   */
+  ClauseCollector(
+      FrameworkDisplayNames naming, String path, Predicate<AdditionalRules> additionalRuleFilter) {
+    this(naming, path, additionalRuleFilter, new LinkedHashMap<>());
+  }
+
+  private ClauseCollector(
+      FrameworkDisplayNames naming,
+      String at,
+      Predicate<AdditionalRules> additionalRuleFilter,
+      Map<Rule, List<PolicyStatement>> stated) {
+    this.naming = naming;
+    this.at = at;
+    this.additionalRuleFilter = additionalRuleFilter;
+    this.statementsByRule = stated;
+  }
+
+  /** Returns a view that attributes statements to a child key. */
+  ClauseCollector forKey(String key) {
+    return forPath(at + "." + key);
+  }
+
+  /** Returns a view that attributes statements to another path. */
+  ClauseCollector forPath(String path) {
+    return new ClauseCollector(naming, path, additionalRuleFilter, statementsByRule);
+  }
+
+  /** Returns the document path being described. */
+  String at() {
+    return at;
+  }
+
+  void addStatement(Rule rule, String topic, String says) {
+    addStatement(rule, topic, RuleDescription.of(says));
+  }
+
+  void addStatement(Rule rule, String topic, String says, List<RuleDescription> parts) {
+    addStatement(rule, topic, new RuleDescription(says, parts));
+  }
+
+  void addStatement(Rule rule, String topic, RuleDescription saying) {
+    boolean whole = saying.parts().isEmpty() && !saying.says().matches("(?s).*[.!?]");
+    add(
+        rule,
+        new PolicyStatement(topic, saying.says() + (whole ? "." : ""), saying.parts(), false, at));
+  }
+
+  /** Adds a statement that the framework sets nothing here. */
+  void addNotSet(Rule rule, String topic, String says) {
+    add(rule, new PolicyStatement(topic, says, List.of(), true, at));
+  }
+
+  /** Adds a statement unless the rule already has the same one in this chapter. */
+  private void add(Rule rule, PolicyStatement statement) {
+    List<PolicyStatement> policyStatements =
+        statementsByRule.computeIfAbsent(rule, r -> new ArrayList<>());
+    if (policyStatements.stream().noneMatch(statement::says)) {
+      policyStatements.add(statement);
+    }
+  }
+
+  List<PolicyClause> all() {
+    return statementsByRule.entrySet().stream()
+        .map(
+            e ->
+                new PolicyClause(
+                    e.getKey(),
+                    naming.additionalRules(e.getKey(), additionalRuleFilter),
+                    e.getValue()))
+        .toList();
+  }
+}

@@ -1,0 +1,180 @@
+package org.candour.config.prose;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.ReminderSchedule;
+import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Builds the chapters that belong to no single review: standing duties, reminders, papers and
+ * access.
+ */
+record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
+
+  PolicyChapter duties() {
+    ClauseCollector clauses = new ClauseCollector(naming, "duties");
+    naming
+        .framework()
+        .duties()
+        .values()
+        .forEach(
+            duty -> {
+              ClauseCollector clauseCollector =
+                  clauses.forPath(
+                      duty.body().map(body -> "bodies." + body + ".").orElse("")
+                          + "duties."
+                          + duty.id());
+              duty.frequencies()
+                  .forEach(
+                      often ->
+                          clauseCollector.addStatement(
+                              duty.rule(),
+                              duty.name(),
+                              Sentence.capitalise(duty.owner().said())
+                                  + " must do this "
+                                  + often.words()
+                                  + since(duty.since())
+                                  + "."));
+              if (!duty.tells().isEmpty()) {
+                clauseCollector.addStatement(
+                    duty.rule(),
+                    duty.name(),
+                    "What comes of it goes to " + Sentence.and(duty.tells()) + ".");
+              }
+            });
+    return new PolicyChapter(
+        "duties", "What comes round outside a review", clauses.at(), clauses.all(), List.of());
+  }
+
+  /**
+   * Returns the phrase for an explicit start date; empty if counting starts on the framework's
+   * effective date.
+   */
+  static String since(Optional<java.time.LocalDate> day) {
+    return day.map(date -> ", counted from " + LondonTime.format(date)).orElse("");
+  }
+
+  PolicyChapter reminders() {
+    ClauseCollector clauses = new ClauseCollector(naming, "reminders");
+    reminders("Whoever has something to do", naming.framework().reminders(), clauses);
+    return new PolicyChapter("reminders", "Reminders", clauses.at(), clauses.all(), List.of());
+  }
+
+  /** Adds the reminder schedule, if the policy sets one. */
+  static void reminders(String who, ReminderSchedule ladder, ClauseCollector clauses) {
+    ladder
+        .rule()
+        .ifPresent(
+            rule ->
+                clauses.addStatement(
+                    rule, "Reminders", who + " is reminded of it by mail:", ladder.descriptions()));
+  }
+
+  PolicyChapter papers() {
+    ClauseCollector clauses = new ClauseCollector(naming, "papers");
+    naming.framework().papers().values().forEach(paper -> paper(paper, clauses.forKey(paper.id())));
+    return new PolicyChapter(
+        "papers", "Papers, and who may see them", clauses.at(), clauses.all(), List.of());
+  }
+
+  PolicyChapter access() {
+    ClauseCollector clauses = new ClauseCollector(naming, "access");
+    CaseAccessRules access = naming.framework().access();
+    access
+        .rule()
+        .ifPresent(
+            rule -> {
+              if (!access.answeredBy().isEmpty()) {
+                clauses.addStatement(
+                    rule,
+                    "Requests to open a case",
+                    "They are answered by the business unit or "
+                        + Sentence.or(access.answeredBy().stream().map(Owner::said).toList())
+                        + ".");
+              }
+              access
+                  .atMost()
+                  .ifPresent(
+                      most ->
+                          clauses.addStatement(
+                              rule,
+                              "Requests to open a case",
+                              "A case is opened on request for " + most.words() + " at most."));
+            });
+    access
+        .declarations()
+        .forEach(
+            (id, declaration) ->
+                clauses
+                    .forKey("declare first." + id)
+                    .addStatement(
+                        declaration.rule(),
+                        "Before papers are shown",
+                        "Whoever takes part declares first: “"
+                            + declaration.name()
+                            + "”."
+                            + (declaration.orDealtWith()
+                                ? " A conflict of interest that was recorded and dealt with stands"
+                                    + " in its place."
+                                : "")));
+    return new PolicyChapter(
+        "access", "Who may open a case", clauses.at(), clauses.all(), List.of());
+  }
+
+  private void paper(Paper paper, ClauseCollector clauses) {
+    List<RuleDescription> from =
+        paper.drawnFrom().stream().map(id -> RuleDescription.of(step(paper, id))).toList();
+    if (!from.isEmpty()) {
+      clauses.addStatement(
+          paper.rule(),
+          paper.name(),
+          "In “" + naming.review(paper.review()) + "” it puts together what was answered in:",
+          from);
+    }
+    paper
+        .merges()
+        .ifPresent(
+            merge ->
+                clauses.addStatement(
+                    paper.rule(),
+                    paper.name(),
+                    new PaperMergeDescriber(naming, paper).describe(merge)));
+    paper
+        .draftUntil()
+        .ifPresent(
+            id ->
+                clauses.addStatement(
+                    paper.rule(),
+                    paper.name(),
+                    "It is a draft, and marked as one, until " + step(paper, id) + " is done."));
+    if (paper.seenBy().isEmpty()) {
+      clauses
+          .forKey("seen by")
+          .addNotSet(
+              paper.rule(),
+              paper.name(),
+              "Who may see it is not set by this framework, so it is only for those who carry out the review.");
+    } else {
+      clauses
+          .forKey("seen by")
+          .addStatement(
+              paper.rule(),
+              paper.name(),
+              "These may see it, and nobody else:",
+              paper.seenBy().stream()
+                  .map(access -> RuleDescription.of(access.words(id -> step(paper, id))))
+                  .toList());
+    }
+  }
+
+  private String step(Paper paper, String id) {
+    return Optional.ofNullable(naming.framework().reviews().get(paper.review()))
+        .map(type -> Paper.sourceName(id, type))
+        .orElse(id);
+  }
+}

@@ -1,0 +1,135 @@
+package org.candour.config.prose;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.config.prose.Glossary.Term;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.Post;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Builds the glossaries of the plain-English policy: version settings, local terms, shared names,
+ * organisations and posts.
+ */
+record GlossaryBuilder(FrameworkDisplayNames naming) {
+  List<Glossary> all() {
+    return List.of(
+            new Glossary("version", "This version", version()),
+            new Glossary("own-words", "Your words", ownWords()),
+            new Glossary("groups", "Who is meant by a shared name", groups()),
+            new Glossary("organisations", "Organisations", organisations()),
+            new Glossary("posts", "Posts", posts()))
+        .stream()
+        .filter(glossary -> !glossary.terms().isEmpty())
+        .toList();
+  }
+
+  private Framework framework() {
+    return naming.framework();
+  }
+
+  private List<Term> version() {
+    Framework f = framework();
+    List<String> documents =
+        f.rules().values().stream().map(rule -> rule.cites().document()).distinct().toList();
+    List<Term> terms = new ArrayList<>();
+    terms.add(Term.of("Version", Integer.toString(f.version()), "version"));
+    terms.add(Term.of("In force from", LondonTime.format(f.inForceFrom()), "in force from"));
+    terms.add(Term.of("What changed", f.changes(), "changes"));
+    terms.add(Term.of("Changes approved by", approving(), "changes approved by"));
+    terms.add(
+        Term.of(
+            RetentionChapterBuilder.TITLE,
+            new RetentionChapterBuilder(naming).notSet(),
+            RetentionChapterBuilder.AT));
+    terms.add(Term.of("Taken from", Sentence.and(documents), "documents"));
+    terms.add(
+        Term.of(
+            "Working days",
+            "Monday to Friday without the bank holidays of " + region(),
+            "calendar"));
+    terms.add(
+        new Term(
+            "Numbered days",
+            "Where a rule numbers its days, " + f.counting().words() + ".",
+            f.assumedCounting(),
+            "calendar"));
+    return terms;
+  }
+
+  private String approving() {
+    return framework().approving().isEmpty()
+        ? "Not set: somebody else of the business unit than those who wrote them"
+        : "The "
+            + Sentence.or(
+                framework().approving().stream().map(naming.register()::postName).toList())
+            + ", but nobody who wrote in them";
+  }
+
+  private String region() {
+    return java.util.Arrays.stream(framework().bankHolidays().split("-"))
+        .map(word -> word.equals("and") ? word : Sentence.capitalise(word))
+        .collect(Collectors.joining(" "));
+  }
+
+  private List<Term> ownWords() {
+    return framework().words().entrySet().stream()
+        .map(e -> Term.of(Sentence.capitalise(e.getKey()), e.getValue(), "words." + e.getKey()))
+        .toList();
+  }
+
+  private List<Term> groups() {
+    return framework().tags().entrySet().stream()
+        .filter(e -> !naming.tagged(e.getKey()).isEmpty())
+        .map(
+            e ->
+                Term.of(
+                    Sentence.capitalise(e.getValue()),
+                    Sentence.and(naming.tagged(e.getKey())),
+                    "tags." + e.getKey()))
+        .toList();
+  }
+
+  private List<Term> organisations() {
+    return framework().agencies().values().stream()
+        .map(agency -> Term.of(agency.name(), agency(agency), "agencies." + agency.id()))
+        .toList();
+  }
+
+  private String agency(Agency agency) {
+    List<String> parts = new ArrayList<>(tags(agency.tags(), "Counts among: "));
+    agency.follows().ifPresent(former -> parts.add("Took over from " + former));
+    return parts.isEmpty() ? "An organisation of the partnership" : String.join(". ", parts);
+  }
+
+  private List<String> tags(Set<String> tags, String before) {
+    List<String> names = tags.stream().map(naming::tag).sorted().toList();
+    return names.isEmpty() ? List.of() : List.of(before + Sentence.and(names));
+  }
+
+  private List<Term> posts() {
+    return framework().posts().values().stream()
+        .map(post -> Term.of(post.name(), post(post), "posts." + post.id()))
+        .toList();
+  }
+
+  private static String otherwise(Post post) {
+    return post.inEvery() ? "One in every organisation" : "Of no one organisation";
+  }
+
+  private String post(Post post) {
+    List<String> parts = new ArrayList<>();
+    post.agency().ifPresent(agency -> parts.add(naming.register().agencyName(agency)));
+    parts.addAll(tags(post.tags(), "Counts among: "));
+    EligibilityDescriber eligible = PostChapterBuilder.eligible(naming, post);
+    if (post.rule().isEmpty() && eligible.rule().isEmpty()) {
+      eligible.all().map(RuleDescription::line).forEach(parts::add);
+    }
+    return parts.isEmpty() ? otherwise(post) : String.join(". ", parts);
+  }
+}

@@ -1,0 +1,36 @@
+package org.candour.config.prose;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.domain.rule.Rule;
+
+/**
+ * A rule and the statements that describe how the engine applies it here. Every statement belongs
+ * to a rule.
+ *
+ * @param beside the additional rules that the same section carries
+ */
+public record PolicyClause(Rule rule, List<Rule> beside, List<PolicyStatement> statements) {
+  public PolicyClause {
+    beside = List.copyOf(beside);
+    statements = List.copyOf(statements);
+  }
+
+  /** Returns the main rule followed by the additional ones. */
+  public Stream<Rule> rules() {
+    return Stream.concat(Stream.of(rule), beside.stream());
+  }
+
+  /** Describes, for the reader of the policy, what the engine does when the rule is broken. */
+  public static String describeEnforcement(Rule rule) {
+    return switch (rule.level()) {
+      case REFUSE -> "Refused if not kept";
+      case REFUSE_UNLESS_REASON ->
+          "Refused if not kept, unless a reason is given"
+              + rule.setAside().map(who -> " by the " + who.words()).orElse("");
+      case WARN -> "Let through if not kept, and marked";
+      case REMIND -> "People are reminded; nothing is refused";
+      case INFORM -> "For information; nothing is enforced";
+    };
+  }
+}

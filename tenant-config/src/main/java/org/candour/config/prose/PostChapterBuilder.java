@@ -1,0 +1,44 @@
+package org.candour.config.prose;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.body.Post;
+import org.candour.domain.rule.Rule;
+
+/** Builds the chapter on posts that have their own rules. */
+record PostChapterBuilder(FrameworkDisplayNames naming) {
+  PolicyChapter chapter() {
+    ClauseCollector clauses = new ClauseCollector(naming, "posts");
+    naming.framework().posts().values().forEach(post -> post(post, clauses.forKey(post.id())));
+    return new PolicyChapter(
+        "appointments", "Appointments to posts", clauses.at(), clauses.all(), List.of());
+  }
+
+  private void post(Post post, ClauseCollector clauses) {
+    EligibilityDescriber eligible = eligible(naming, post);
+    Optional<Rule> rule = post.rule().or(eligible::rule);
+    rule.ifPresent(otherRule -> eligible.addTo(clauses, otherRule));
+    post.rule()
+        .filter(
+            otherRule ->
+                post.inEvery() || post.agency().isPresent() || eligible.all().findAny().isEmpty())
+        .ifPresent(otherRule -> clauses.addStatement(otherRule, "Who may be appointed", who(post)));
+  }
+
+  static EligibilityDescriber eligible(FrameworkDisplayNames naming, Post post) {
+    return new EligibilityDescriber(naming, post.eligibility(), "to the post of " + post.name());
+  }
+
+  private String who(Post post) {
+    if (post.inEvery()) {
+      return "Every agency is to have its own "
+          + post.name()
+          + ". One that has none is pointed out.";
+    }
+    return post.agency()
+        .map(
+            agency ->
+                "The " + post.name() + " comes from " + naming.register().agencyName(agency) + ".")
+        .orElse("The " + post.name() + " may come from anywhere.");
+  }
+}

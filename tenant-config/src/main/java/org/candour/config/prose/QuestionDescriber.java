@@ -1,0 +1,110 @@
+package org.candour.config.prose;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
+
+/**
+ * Describes the questions asked at one point, grouped by the rule that makes them required.
+ *
+ * @param options the step's options, to which a question may be limited
+ */
+record QuestionDescriber(
+    FrameworkDisplayNames naming, List<PathwayQuestion> asks, List<Option> options) {
+  private static final String TOPIC = "What is asked";
+
+  void addTo(ClauseCollector clauses, Rule otherwise) {
+    Map<Optional<Rule>, List<PathwayQuestion>> byRule =
+        asks.stream()
+            .collect(
+                Collectors.groupingBy(
+                    PathwayQuestion::rule, LinkedHashMap::new, Collectors.toList()));
+    byRule.forEach(
+        (rule, pathwayQuestions) ->
+            clauses
+                .forKey("asks")
+                .addStatement(
+                    rule.orElse(otherwise),
+                    TOPIC,
+                    rule.isPresent() ? "This must be answered:" : "This may be left open:",
+                    pathwayQuestions.stream().map(this::describeQuestion).toList()));
+  }
+
+  private RuleDescription describeQuestion(PathwayQuestion ask) {
+    String only = ask.onlyFor().isEmpty() ? "" : "; asked only with " + labels(ask.onlyFor());
+    String must =
+        ask.mustBe().isEmpty()
+            ? ""
+            : "; the answer must be " + FrameworkDisplayNames.answers(ask.field(), ask.mustBe());
+    String each =
+        ask.each()
+            .map(fact -> "; one entry for each of " + FrameworkDisplayNames.quoted(fact.label()))
+            .orElse("");
+    return new ConditionDescriber(naming, ask.onlyWhen())
+        .appendTo(describeField(ask.field()) + only + must + each + alternative(ask));
+  }
+
+  private String alternative(PathwayQuestion ask) {
+    return asks.stream()
+        .map(PathwayQuestion::field)
+        .filter(other -> ask.unlessAnswered().filter(other.id()::equals).isPresent())
+        .map(
+            other ->
+                "; not needed if " + FrameworkDisplayNames.quoted(other.label()) + " is answered")
+        .findFirst()
+        .orElse("");
+  }
+
+  private String labels(Set<String> only) {
+    return Sentence.or(
+        options.stream()
+            .filter(option -> only.contains(option.id()))
+            .map(option -> FrameworkDisplayNames.quoted(option.label()))
+            .toList());
+  }
+
+  /** Returns a question's label with its answer type. */
+  static String describeField(Field field) {
+    return field.label()
+        + " ("
+        + answerType(field)
+        + field.none().map(none -> ", or “" + none + "”").orElse("")
+        + (field.ahead() ? "; the day may still be to come" : "")
+        + ")";
+  }
+
+  private static String answerType(Field field) {
+    return switch (field.kind()) {
+      case YES_NO -> "yes or no";
+      case CHOICE ->
+          Sentence.or(
+              field.options().stream().map(o -> FrameworkDisplayNames.quoted(o.label())).toList());
+      case DAY -> "a date";
+      case MOMENT -> "a date, with the time if known";
+      case NUMBER -> "a number";
+      case TEXT, NARRATIVE -> field.open() ? "in words, more than yes or no" : "in words";
+      case CHRONOLOGY ->
+          "a chronology, with these columns: "
+              + Sentence.and(
+                  field.parts().stream()
+                      .map(part -> FrameworkDisplayNames.quoted(part.field().label()))
+                      .toList());
+      case GROUP ->
+          "of each: " + Sentence.and(field.parts().stream().map(QuestionDescriber::part).toList());
+    };
+  }
+
+  private static String part(GroupSubfield part) {
+    return describeField(part.field()) + (part.needed() ? "" : ", if there is one");
+  }
+}

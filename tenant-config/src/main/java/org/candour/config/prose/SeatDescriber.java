@@ -1,0 +1,67 @@
+package org.candour.config.prose;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.body.Register;
+import org.candour.domain.body.Seat;
+import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
+
+/**
+ * Describes one seat of a body: who may fill it, when it exists and how it differs from the
+ * default.
+ */
+record SeatDescriber(FrameworkDisplayNames naming, Seat seat) {
+  /** The description of a seat's default properties. */
+  static final String USUAL =
+      "has one place, takes no deputy, counts towards a quorum and has a vote";
+
+  RuleDescription describe() {
+    return new ConditionDescriber(naming, seat.onlyWhen())
+        .appendTo(seat.name() + ": " + String.join("; ", parts()));
+  }
+
+  private List<String> parts() {
+    List<String> parts = new ArrayList<>();
+    parts.add(who());
+    if (seat.places() > 1) {
+      parts.add(seat.places() + " places");
+    }
+    if (seat.deputyAllowed()) {
+      parts.add("a deputy may sit");
+    }
+    if (seat.deputyNamed()) {
+      parts.add("a deputy must be named");
+    }
+    if (!seat.counts()) {
+      parts.add("does not count towards a quorum");
+    }
+    if (!seat.votes()) {
+      parts.add("has no vote");
+    }
+    if (!seat.tags().isEmpty()) {
+      parts.add(
+          "counts among: " + Sentence.and(seat.tags().stream().map(naming::tag).sorted().toList()));
+    }
+    return parts;
+  }
+
+  private String who() {
+    List<String> posts =
+        seat.posts().stream().map(post -> "the " + naming.register().postName(post)).toList();
+    Optional<String> agency = seat.agency().map(naming.register()::agencyName);
+    if (posts.isEmpty()) {
+      return agency
+          .map(agencyName -> "somebody whom " + agencyName + " names")
+          .orElse("somebody named for it");
+    }
+    return Sentence.or(posts)
+        + agency
+            .filter(
+                agencyName ->
+                    !posts.stream().allMatch(post -> Register.mentionsAgency(post, agencyName)))
+            .map(agencyName -> " (" + agencyName + ")")
+            .orElse("");
+  }
+}

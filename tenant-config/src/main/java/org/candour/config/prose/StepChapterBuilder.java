@@ -1,0 +1,297 @@
+package org.candour.config.prose;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.form.Option;
+import org.candour.domain.framework.BusinessRules;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReasonRequirement;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.RuleDescription;
+import org.candour.domain.rule.Sentence;
+
+/** Builds the chapter for one step: its owner, prerequisites, deadlines and outcomes. */
+final class StepChapterBuilder {
+  private final FrameworkDisplayNames naming;
+  private final ReviewType type;
+  private final Step step;
+  private final Rule rule;
+  private final ClauseCollector clauses;
+
+  StepChapterBuilder(FrameworkDisplayNames naming, ReviewType type, Step step) {
+    this.naming = naming;
+    this.type = type;
+    this.step = step;
+    this.rule = step.rule();
+    this.clauses =
+        new ClauseCollector(
+            naming,
+            type.isOfCase()
+                ? "case duties." + step.id()
+                : "reviews." + type.id() + ".steps." + step.id());
+  }
+
+  PolicyChapter chapter() {
+    who();
+    if (step.guard().onlyWhen().isPresent()) {
+      clauses
+          .forKey("when")
+          .addStatement(
+              rule, "When", new ConditionDescriber(naming, step.guard().onlyWhen()).asSentence(""));
+    }
+    after();
+    specialConditions();
+    new StepLimitDescriber(naming, step, this::stepName).addTo(clauses);
+    type.mails(step.id())
+        .reminders()
+        .ifPresent(
+            ladder ->
+                GeneralChaptersBuilder.reminders(
+                    "Whoever has to do this", ladder, clauses.forKey("reminders")));
+    new StepOutcomeDescriber(naming, type, step, clauses).addStatements();
+    new QuestionDescriber(naming, step.asks(), StepOutcomeDescriber.of(step)).addTo(clauses, rule);
+    return new PolicyChapter(
+        type.isOfCase() ? "case-" + step.id() : "review-" + type.id() + "-" + step.id(),
+        (type.isOfCase() ? "Duty of the case: " : "Step: ") + step.name(),
+        clauses.at(),
+        clauses.all(),
+        List.of());
+  }
+
+  /**
+   * Describes special conditions: applying after closure, separation of duties, required reasons
+   * and hidden steps.
+   */
+  private void specialConditions() {
+    if (step.guard().evenWhenClosed()) {
+      clauses
+          .forKey("even when closed")
+          .addStatement(
+              rule,
+              "When",
+              type.isOfCase()
+                  ? "It is asked for even when every review of the case has ended."
+                  : "It is asked for even when the review has ended.");
+    }
+    for (StepGuard.Separation apart : step.guard().apart()) {
+      clauses
+          .forKey(apart.agency() ? "other agency than" : "other person than")
+          .addStatement(
+              rule,
+              "Who",
+              "It is for somebody "
+                  + (apart.agency() ? "of another agency" : "else")
+                  + " than whoever "
+                  + apart
+                      .step()
+                      .map(id -> "did " + FrameworkDisplayNames.quoted(stepName(id)))
+                      .orElse("referred")
+                  + ".");
+    }
+    if (!step.guard().answered().isEmpty()) {
+      clauses
+          .forKey("only who answered")
+          .addStatement(
+              rule,
+              "Who",
+              "It is asked only of those of them who answered this:",
+              step.guard().answered().stream().map(this::describePrerequisite).toList());
+    }
+    step.guard().reasons().forEach(this::reason);
+    Set<String> blind = type.blind().getOrDefault(step.id(), Set.of());
+    if (!blind.isEmpty()) {
+      clauses
+          .forKey("blind to")
+          .addStatement(
+              rule,
+              "Who",
+              "Until both are done, whoever does this sees nothing of "
+                  + Sentence.or(
+                      blind.stream()
+                          .sorted()
+                          .map(this::stepName)
+                          .map(FrameworkDisplayNames::quoted)
+                          .toList())
+                  + ".");
+    }
+  }
+
+  private void reason(ReasonRequirement reasonRequirement) {
+    String held =
+        reasonRequirement
+            .held()
+            .map(
+                mode ->
+                    mode == MeetingMode.REMOTE
+                        ? " when nobody with a seat is in the room"
+                        : " when the body meets in person")
+            .orElse("");
+    clauses
+        .forKey("takes a reason")
+        .addStatement(
+            reasonRequirement.rule(),
+            "When a reason is owed",
+            new ConditionDescriber(naming, reasonRequirement.onlyWhen())
+                .appendTo("It takes a reason" + held));
+  }
+
+  private String stepName(String id) {
+    return FrameworkDisplayNames.step(type, id);
+  }
+
+  private void who() {
+    String who = step.owner().said();
+    if (step instanceof Step.Obligation duty) {
+      clauses.forKey("who").addStatement(rule, "Who", duty(who));
+      if (duty.byReferral()) {
+        clauses
+            .forKey("done by referral")
+            .addStatement(rule, "When", "The referral is this. Nothing more has to be recorded.");
+      }
+      if (!duty.tells().isEmpty()) {
+        clauses
+            .forKey("tells")
+            .addStatement(rule, "Who is told", "This tells: " + Sentence.and(duty.told()) + ".");
+      }
+      type.mails(step.id())
+          .notice()
+          .ifPresent(
+              says ->
+                  clauses
+                      .forKey("notice says")
+                      .addStatement(
+                          rule,
+                          "Who is told",
+                          "By mail it says: " + FrameworkDisplayNames.quoted(says) + "."));
+    } else if (step instanceof Step.Decision decision) {
+      clauses
+          .forKey("who")
+          .addStatement(
+              rule, "Who", "It is for " + who + " to decide this" + business(decision) + ".");
+      if (decision.businessWhen().isPresent()) {
+        clauses
+            .forKey("business when")
+            .addStatement(
+                rule,
+                "Who",
+                decision
+                    .businessWhen()
+                    .get()
+                    .describe(naming.facts())
+                    .after("It is business of that kind only where"));
+      }
+      if (decision.recommends()) {
+        clauses
+            .forKey("recommends")
+            .addStatement(rule, "Who", "It is a recommendation to whoever decides next.");
+      }
+    } else if (step instanceof Step.Endorsement endorsement) {
+      clauses
+          .forKey("who")
+          .addStatement(
+              rule,
+              "Who",
+              "It is for "
+                  + who
+                  + " to answer the decision "
+                  + FrameworkDisplayNames.quoted(stepName(endorsement.of()))
+                  + ", which stays that of whoever made it.");
+    } else {
+      throw new IllegalStateException("nothing is said of " + step.getClass());
+    }
+  }
+
+  private String duty(String who) {
+    return step.owner() instanceof Owner.ByAgency each
+        ? Sentence.capitalise(each.name()) + " must do this, for itself."
+        : Sentence.capitalise(who) + " must do this.";
+  }
+
+  private String business(Step.Decision decision) {
+    Optional<String> kind =
+        decision.owner() instanceof Owner.OfBody body
+            ? decision
+                .business()
+                .flatMap(
+                    id ->
+                        Optional.ofNullable(naming.framework().bodies().get(body.body()))
+                            .map(constitution -> constitution.business().get(id))
+                            .map(BusinessRules::name))
+                .or(decision::business)
+            : decision.business();
+    return kind.map(name -> ", as business of this kind: " + name).orElse("");
+  }
+
+  private void after() {
+    List<StepGuard.After> ways = step.guard().after();
+    if (step instanceof Step.Endorsement) {
+      clauses
+          .forKey("after")
+          .addStatement(
+              rule,
+              "Comes after",
+              "It can begin once that decision has been made. It falls away with that decision.");
+    } else if (step.guard().prerequisites().findAny().isEmpty()) {
+      clauses
+          .forKey("after")
+          .addStatement(
+              rule,
+              "Comes after",
+              type.isOfCase()
+                  ? "It can begin as soon as the case has been referred, whatever review follows."
+                  : "It can begin as soon as the review has.");
+    }
+    if (!ways.isEmpty()) {
+      addPrerequisites(ways);
+    }
+    if (!step.guard().either().isEmpty()) {
+      clauses
+          .forKey("after one of")
+          .addStatement(
+              rule,
+              "Comes after",
+              "It can begin as soon as one of these is so, and falls away when none of them can"
+                  + " be:",
+              step.guard().either().stream().map(this::describePrerequisite).toList());
+    }
+  }
+
+  private void addPrerequisites(List<StepGuard.After> ways) {
+    clauses
+        .forKey("after")
+        .addStatement(
+            rule,
+            "Comes after",
+            ways.size() == 1
+                ? "It can begin once this is done:"
+                : "It can begin once these are done:",
+            ways.stream().map(this::describePrerequisite).toList());
+    if (ways.stream().anyMatch(way -> !way.outcomes().isEmpty())) {
+      clauses
+          .forKey("after")
+          .addStatement(rule, "Comes after", "It falls away when another answer was given there.");
+    }
+  }
+
+  private RuleDescription describePrerequisite(StepGuard.After way) {
+    String name = FrameworkDisplayNames.quoted(stepName(way.step()));
+    return RuleDescription.of(
+        way.outcomes().isEmpty()
+            ? name + ", whatever came of it"
+            : name + ", with this answer: " + outcomes(way));
+  }
+
+  private String outcomes(StepGuard.After way) {
+    List<Option> all = type.step(way.step()).map(StepOutcomeDescriber::of).orElse(List.of());
+    return Sentence.or(
+        all.stream()
+            .filter(option -> way.outcomes().contains(option.id()))
+            .map(option -> FrameworkDisplayNames.quoted(option.label()))
+            .toList());
+  }
+}

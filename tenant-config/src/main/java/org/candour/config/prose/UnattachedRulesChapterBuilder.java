@@ -1,0 +1,35 @@
+package org.candour.config.prose;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Rule;
+
+/** Builds the chapter for rules that are not attached to any section. Most are informational. */
+final class UnattachedRulesChapterBuilder {
+  static final String ID = "other-rules";
+
+  private UnattachedRulesChapterBuilder() {}
+
+  static PolicyChapter chapter(
+      FrameworkDisplayNames naming, List<PolicyChapter> describedChapters) {
+    Set<Rule> already =
+        describedChapters.stream()
+            .flatMap(PolicyChapter::allClauses)
+            .flatMap(PolicyClause::rules)
+            .collect(Collectors.toSet());
+    ClauseCollector clauses = new ClauseCollector(naming, "rules", additionalRules -> false);
+    naming.framework().rules().values().stream()
+        .filter(rule -> !already.contains(rule))
+        .forEach(rule -> clauses.addStatement(rule, "", words(rule)));
+    return new PolicyChapter(
+        ID, "Rules that no step or body carries", clauses.at(), clauses.all(), List.of());
+  }
+
+  private static String words(Rule rule) {
+    return rule.level() == Enforcement.INFORM
+        ? "This is kept for the reader. Nothing is worked out from it."
+        : "The framework states this and binds it to nothing, so nothing is worked out from it.";
+  }
+}

@@ -1,0 +1,212 @@
+package org.candour.config.repair;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.edit.YamlLayout;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.ReferenceOptions;
+
+/**
+ * A group of examples that cannot run, because they refer to the same missing item or have a
+ * validation error in the same place.
+ *
+ * @param kind the kind of missing item, such as "body" or "rule"; empty for another validation
+ *     error
+ * @param id the id of the missing item
+ * @param places the paths that refer to it
+ */
+public record BrokenExampleGroup(
+    String kind, String id, List<FrameworkError> defects, List<String> places) {
+  private static final String EXAMPLES = "examples";
+  private static final String RULE = "rule";
+  private static final String BODY = "body";
+  private static final Pattern RULES_LIST = Pattern.compile("(examples[.].*[.]rules)(\\[\\d+])?");
+
+  /** The policy collection that can supply a replacement, by kind. */
+  private static final Map<String, String> COLLECTIONS =
+      Map.of(BODY, "bodies", "post", "posts", "agency", "agencies", "review", "reviews");
+
+  public BrokenExampleGroup {
+    defects = List.copyOf(defects);
+    places = List.copyOf(places);
+  }
+
+  /**
+   * Groups errors by missing item, largest group first. The rules and members of a removed body are
+   * grouped with it.
+   *
+   * @param before the version that the examples were written for
+   */
+  public static List<BrokenExampleGroup> groups(
+      List<FrameworkError> defects,
+      String yaml,
+      Optional<EditablePolicy> before,
+      EditablePolicy policy) {
+    Map<List<String>, Set<String>> places = new LinkedHashMap<>();
+    Set<Object> bodies = new LinkedHashSet<>();
+    before.ifPresent(
+        editablePolicy ->
+            bodies.addAll(
+                ReferenceOptions.keys(editablePolicy.lexicon().root(), "bodies").keySet()));
+    bodies.removeAll(ReferenceOptions.keys(policy.lexicon().root(), "bodies").keySet());
+    if (!bodies.isEmpty()) {
+      YamlLayout.of(yaml).ifPresent(layout -> places.putAll(ofBodies(layout, bodies)));
+    }
+    Map<String, List<String>> gone = new LinkedHashMap<>();
+    places.forEach((key, paths) -> paths.forEach(at -> gone.putIfAbsent(example(at), key)));
+    defects.stream()
+        .filter(
+            frameworkError ->
+                frameworkError.kind() == Kind.DANGLING && !kind(frameworkError).equals(RULE))
+        .forEach(
+            frameworkError ->
+                gone.putIfAbsent(
+                    example(at(frameworkError)),
+                    List.of(kind(frameworkError), id(frameworkError))));
+    Map<List<String>, List<FrameworkError>> groups = new LinkedHashMap<>();
+    places.keySet().forEach(key -> groups.put(key, new ArrayList<>()));
+    for (FrameworkError frameworkError : defects) {
+      List<String> key =
+          frameworkError.kind() == Kind.DANGLING
+              ? kind(frameworkError).equals(RULE)
+                  ? gone.getOrDefault(example(at(frameworkError)), List.of(RULE, ""))
+                  : List.of(kind(frameworkError), id(frameworkError))
+              : List.of("", at(frameworkError));
+      groups.computeIfAbsent(key, groupKey -> new ArrayList<>()).add(frameworkError);
+      if (!kind(frameworkError).equals(RULE) || key.get(0).equals(RULE)) {
+        places.computeIfAbsent(key, groupKey -> new LinkedHashSet<>()).add(at(frameworkError));
+      }
+    }
+    return groups.entrySet().stream()
+        .map(
+            e ->
+                new BrokenExampleGroup(
+                    e.getKey().get(0),
+                    e.getKey().get(1),
+                    e.getValue(),
+                    List.copyOf(places.getOrDefault(e.getKey(), Set.of()))))
+        .sorted(
+            (brokenExampleGroup, other) ->
+                other.places().size() - brokenExampleGroup.places().size())
+        .toList();
+  }
+
+  /**
+   * Finds references to removed bodies by search, because the parser does not validate the names of
+   * their members.
+   */
+  private static Map<List<String>, Set<String>> ofBodies(YamlLayout examples, Set<Object> gone) {
+    Map<List<String>, Set<String>> places = new LinkedHashMap<>();
+    for (Object body : gone) {
+      for (String at : examples.paths()) {
+        if (at.endsWith("." + body)
+            || (Stream.of(".present", ".by", ".chair", ".against").anyMatch(at::contains)
+                && (at.contains("." + body + "/")
+                    || (examples.value(at).orElse("") instanceof String text
+                        && text.startsWith(body + "/"))))) {
+          places
+              .computeIfAbsent(List.of(BODY, (String) body), key -> new LinkedHashSet<>())
+              .add(at);
+        }
+      }
+    }
+    return places;
+  }
+
+  private static String at(FrameworkError defect) {
+    return defect.place().path();
+  }
+
+  private static String kind(FrameworkError defect) {
+    return defect.arguments().isEmpty() ? "" : defect.arguments().get(0);
+  }
+
+  private static String id(FrameworkError defect) {
+    return defect.arguments().get(1);
+  }
+
+  /** Returns the path of the example that contains a path; empty if there is none. */
+  static String example(String at) {
+    String id = ExampleRemoval.id(at);
+    return id.isEmpty() ? "" : EXAMPLES + "." + id;
+  }
+
+  /** Returns the paths of the affected examples. */
+  public Set<String> examples() {
+    Set<String> all = new LinkedHashSet<>();
+    places.forEach(at -> all.add(example(at)));
+    all.remove("");
+    return all;
+  }
+
+  /** Returns the possible replacements in the policy; empty if this kind cannot be replaced. */
+  public List<PolicyFormOption> replacements(EditablePolicy policy) {
+    return Optional.ofNullable(COLLECTIONS.get(kind))
+        .map(list -> policy.lexicon().options(List.of(list), "", Map.of()))
+        .orElse(List.of());
+  }
+
+  /** Returns the policy collection for this kind; empty if there is none. */
+  public String list() {
+    return COLLECTIONS.getOrDefault(kind, "");
+  }
+
+  /** Returns whether the only problem is removed rules in the examples' {@code rules} lists. */
+  public boolean onlyListsRemovedRules() {
+    return kind.equals(RULE) && places.stream().allMatch(at -> RULES_LIST.matcher(at).matches());
+  }
+
+  /** Returns the examples with the missing item replaced. */
+  public String withReplacement(String yaml, ReferenceReplacement other) {
+    String text = withoutRules(yaml);
+    YamlLayout layout = YamlLayout.of(text).orElseThrow();
+    List<YamlEdit> edits = new ArrayList<>();
+    if (layout.value(EXAMPLES).orElse("") instanceof Map<?, ?> all) {
+      all.forEach(
+          (id, example) ->
+              edits.addAll(
+                  YamlEdits.between(EXAMPLES + "." + id, example, other.applyTo(example))));
+    }
+    return YamlEdits.below(EXAMPLES, text, edits);
+  }
+
+  /** Returns the examples with the removed rules dropped from their {@code rules} lists. */
+  public String withoutRules(String yaml) {
+    Map<String, Set<String>> gone = new LinkedHashMap<>();
+    for (FrameworkError frameworkError : defects) {
+      Matcher rules = RULES_LIST.matcher(at(frameworkError));
+      if (rules.matches()) {
+        gone.computeIfAbsent(rules.group(1), at -> new HashSet<>()).add(id(frameworkError));
+      }
+    }
+    YamlLayout layout = YamlLayout.of(yaml).orElseThrow();
+    List<YamlEdit> edits = new ArrayList<>();
+    gone.forEach(
+        (at, rules) -> {
+          Object before = layout.value(at).orElse("");
+          List<?> left =
+              before instanceof List<?> all
+                  ? all.stream().filter(ruleId -> !rules.contains(ruleId)).toList()
+                  : List.of();
+          edits.addAll(
+              left.isEmpty()
+                  ? List.of(new YamlEdit.Remove(at))
+                  : YamlEdits.between(at, before, left));
+        });
+    return YamlEdits.below(EXAMPLES, yaml, edits);
+  }
+}

@@ -1,0 +1,103 @@
+package org.candour.config.repair;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.example.Example;
+import org.candour.config.example.ExampleResult;
+import org.candour.config.example.ExampleSuite;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.WorkingCalendar;
+
+/**
+ * Runs a draft's examples against its current rules.
+ *
+ * @param examples the runnable examples
+ * @param defects the validation errors in the others
+ */
+public record DraftExampleRunner(
+    Framework framework,
+    ExampleSuite examples,
+    List<FrameworkError> defects,
+    WorkingCalendar calendar) {
+  private static final Duration TIME_LIMIT = Duration.ofMinutes(3);
+
+  public DraftExampleRunner {
+    defects = List.copyOf(defects);
+  }
+
+  /** Parses the examples in a text. */
+  public static DraftExampleRunner of(Framework framework, String yaml) {
+    return of(framework, ExampleSuite.none(), yaml);
+  }
+
+  /**
+   * Combines embedded and separate examples. An invalid example is skipped, so that the others can
+   * still run.
+   *
+   * @param own the examples embedded in the policy
+   * @param yaml the separate examples; empty if there are none
+   */
+  public static DraftExampleRunner of(Framework framework, ExampleSuite own, String yaml) {
+    FrameworkReadResult read = read(framework, yaml);
+    List<FrameworkError> defects = read.defects();
+    String validYaml = yaml;
+    while (!read.defects().isEmpty()) {
+      List<String> invalidPaths =
+          read.defects().stream().map(frameworkError -> frameworkError.place().path()).toList();
+      Optional<ExampleRemoval> out =
+          ExampleRemoval.of(validYaml, invalidPaths)
+              .filter(exampleRemoval -> exampleRemoval.count() > 0);
+      validYaml = out.map(ExampleRemoval::text).orElse("");
+      read = read(framework, validYaml);
+    }
+    return new DraftExampleRunner(
+        framework, own.and(read.examples()), defects, BankHolidays.of(framework.bankHolidays()));
+  }
+
+  private static FrameworkReadResult read(Framework framework, String yaml) {
+    return yaml.isBlank()
+        ? new FrameworkReadResult(Optional.of(framework), ExampleSuite.none(), List.of(), List.of())
+        : new FrameworkReader().examples(framework, yaml.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the failures among the examples that cover any of these rules. */
+  public List<ExampleResult> failing(Collection<String> rules) {
+    return examples.all().stream()
+        .filter(example -> example.rules().stream().anyMatch(rules::contains))
+        .map(examples.runner(framework, calendar)::result)
+        .filter(result -> !result.passed())
+        .toList();
+  }
+
+  /** Returns the failures among the examples with these ids. */
+  List<ExampleResult> failingOf(Collection<String> ids) {
+    return examples.all().stream()
+        .filter(example -> ids.contains(example.id()))
+        .map(examples.runner(framework, calendar)::result)
+        .filter(result -> !result.passed())
+        .toList();
+  }
+
+  /** Returns the failures of one example, including all its rows. */
+  List<ExampleResult> failingOf(String id) {
+    return failingOf(
+        examples.all().stream()
+            .map(Example::id)
+            .filter(exampleId -> exampleId.equals(id) || exampleId.startsWith(id + "["))
+            .toList());
+  }
+
+  /** Returns all failures. An example not started within the time limit counts as one. */
+  public List<ExampleResult> failing() {
+    return examples.run(framework, calendar, TIME_LIMIT).stream()
+        .filter(result -> !result.passed())
+        .toList();
+  }
+}

@@ -1,0 +1,104 @@
+package org.candour.config.repair;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.edit.YamlLayout;
+
+/**
+ * Removes examples, together with any that continue from them and would have no starting point.
+ *
+ * @param gone the ids of the examples removed entirely
+ * @param rows the paths of the rows removed from other examples
+ */
+public record ExampleRemoval(String yaml, Set<String> gone, List<String> rows) {
+  private static final String EXAMPLES = "examples";
+  private static final Pattern PART = Pattern.compile("examples[.]([^.\\[]+).*");
+
+  /**
+   * Computes the removal.
+   *
+   * @param paths any paths inside the examples or rows to remove
+   */
+  public static Optional<ExampleRemoval> of(String yaml, Collection<String> paths) {
+    return YamlLayout.of(yaml).map(layout -> of(yaml, layout, paths));
+  }
+
+  private static ExampleRemoval of(String yaml, YamlLayout layout, Collection<String> paths) {
+    Map<?, ?> all =
+        layout.value(EXAMPLES).orElse("") instanceof Map<?, ?> examples ? examples : Map.of();
+    Set<String> gone = new LinkedHashSet<>();
+    Map<String, Set<String>> rows = new LinkedHashMap<>();
+    for (String path : paths) {
+      String id = id(path);
+      if (!all.containsKey(id)) {
+        continue;
+      }
+      String example = EXAMPLES + "." + id;
+      String row = path.replaceFirst("^(" + Pattern.quote(example) + "\\.rows\\[\\d+]).*$", "$1");
+      if (row.matches(".*\\.rows\\[\\d+]")) {
+        rows.computeIfAbsent(id, exampleId -> new LinkedHashSet<>()).add(row);
+      } else {
+        gone.add(id);
+      }
+    }
+    rows.forEach(
+        (id, removedRows) -> {
+          if (layout.value(EXAMPLES + "." + id + ".rows").orElse("") instanceof List<?> allRows
+              && allRows.size() == removedRows.size()) {
+            gone.add(id);
+          }
+        });
+    rows.keySet().removeAll(gone);
+    while (addDependants(all, gone)) {
+      // Repeat until no remaining example continues from a removed one.
+    }
+    rows.keySet().removeAll(gone);
+    return new ExampleRemoval(yaml, gone, rows.values().stream().flatMap(Set::stream).toList());
+  }
+
+  /** Returns the id of the example that contains a path; empty if there is none. */
+  static String id(String path) {
+    Matcher part = PART.matcher(path);
+    return part.matches() ? part.group(1) : "";
+  }
+
+  private static boolean addDependants(Map<?, ?> all, Set<String> gone) {
+    return gone.addAll(
+        all.entrySet().stream()
+            .filter(
+                e ->
+                    e.getValue() instanceof Map<?, ?> example && gone.contains(example.get("from")))
+            .map(e -> (String) e.getKey())
+            .toList());
+  }
+
+  /** Returns the number of examples and rows removed. */
+  public int count() {
+    return gone.size() + rows.size();
+  }
+
+  /** Returns the text after the removal; empty if no example remains. */
+  public String text() {
+    YamlLayout layout = YamlLayout.of(yaml).orElseThrow();
+    if (layout.value(EXAMPLES).orElse("") instanceof Map<?, ?> all && gone.size() == all.size()) {
+      return "";
+    }
+    List<YamlEdit> edits = new ArrayList<>();
+    List<String> places = layout.paths();
+    rows.stream()
+        .sorted((row, other) -> places.indexOf(other) - places.indexOf(row))
+        .forEach(row -> edits.add(new YamlEdit.Remove(row)));
+    gone.forEach(id -> edits.add(new YamlEdit.Remove(EXAMPLES + "." + id)));
+    return YamlEdits.below(EXAMPLES, yaml, edits);
+  }
+}

@@ -1,0 +1,65 @@
+package org.candour.config.yaml;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.error.SourceLocation;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/**
+ * Parses YAML into a tree in bounded time and memory. Rejects a document that exceeds {@link
+ * #MAX_BYTES}, {@link YamlTreeBuilder#MAX_DEPTH} or {@link YamlTreeBuilder#MAX_CHILDREN}, uses
+ * aliases or tags, or repeats a key.
+ */
+public final class BoundedYamlParser {
+  /** The maximum document size, in bytes. */
+  public static final int MAX_BYTES = 1_048_576;
+
+  private static final SourceLocation TOP = new SourceLocation("", 1, 1);
+
+  private BoundedYamlParser() {}
+
+  /** Parses UTF-8 bytes. On failure, adds the errors to {@code defects} and returns empty. */
+  public static Optional<YamlTree> parse(byte[] yaml, ErrorCollector defects) {
+    if (yaml.length > MAX_BYTES) {
+      defects.add(TOP, Kind.TOO_LARGE, Integer.toString(yaml.length), Integer.toString(MAX_BYTES));
+      return Optional.empty();
+    }
+    return text(yaml, defects).flatMap(text -> parse(text, defects));
+  }
+
+  private static Optional<String> text(byte[] yaml, ErrorCollector defects) {
+    try {
+      return Optional.of(
+          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(yaml)).toString());
+    } catch (CharacterCodingException e) {
+      defects.add(TOP, Kind.NOT_TEXT);
+      return Optional.empty();
+    }
+  }
+
+  /** Parses a text. On failure, adds the errors to {@code defects} and returns empty. */
+  public static Optional<YamlTree> parse(String text, ErrorCollector defects) {
+    LoadSettings settings = LoadSettings.builder().setCodePointLimit(MAX_BYTES).build();
+    LineIndex lines = new LineIndex(text);
+    SyntaxErrorExplainer cause = new SyntaxErrorExplainer(lines, defects);
+    try {
+      return new YamlTreeBuilder(defects, lines).build(new Parse(settings).parseString(text));
+    } catch (MarkedYamlEngineException e) {
+      cause.explain(e);
+    } catch (ReaderException e) {
+      cause.reportInvalidCharacter(e.getCodePoint(), Math.max(0, text.indexOf(e.getCodePoint())));
+    } catch (YamlEngineException | IllegalArgumentException e) {
+      // IllegalArgumentException comes from an escape of an invalid code point in a quoted scalar.
+      cause.reportUnknown();
+    }
+    return Optional.empty();
+  }
+}

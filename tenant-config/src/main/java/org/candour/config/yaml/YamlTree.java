@@ -1,0 +1,66 @@
+package org.candour.config.yaml;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.error.SourceLocation;
+
+/** A parsed document, with an index of node locations by path. */
+public final class YamlTree {
+  private final YamlNode.Keys root;
+  private final Map<String, SourceLocation> places = new HashMap<>();
+
+  public YamlTree(YamlNode.Keys root) {
+    this.root = root;
+    index(root);
+  }
+
+  public YamlNode.Keys root() {
+    return root;
+  }
+
+  /**
+   * Returns the location of the first of these paths that exists, or else of the first path's
+   * nearest ancestor.
+   */
+  public SourceLocation place(String... paths) {
+    for (String path : paths) {
+      SourceLocation place = places.get(path);
+      if (place != null) {
+        return place;
+      }
+    }
+    return nearestAncestor(paths[0]).orElse(root.place());
+  }
+
+  private Optional<SourceLocation> nearestAncestor(String path) {
+    int cut = Math.max(path.lastIndexOf('.'), path.lastIndexOf('['));
+    if (cut <= 0) {
+      return Optional.empty();
+    }
+    SourceLocation place = places.get(path.substring(0, cut));
+    return place == null ? nearestAncestor(path.substring(0, cut)) : Optional.of(place);
+  }
+
+  /** Returns the pseudo-path under which a rule's definition is indexed. */
+  public static String ruleDefinitionPath(String rule) {
+    return "rule: " + rule;
+  }
+
+  private void index(YamlNode node) {
+    places.putIfAbsent(node.place().path(), node.place());
+    if (node instanceof YamlNode.Keys keys) {
+      if (keys.at("says").isPresent() && keys.at("rule").orElse(keys) instanceof YamlNode.Text id) {
+        places.putIfAbsent(ruleDefinitionPath(id.text()), id.place());
+      }
+      keys.entries().values().forEach(this::index);
+    } else if (node instanceof YamlNode.Items items) {
+      items.items().forEach(this::index);
+    }
+  }
+
+  private void index(YamlNode.Entry entry) {
+    places.put(entry.key().path(), entry.key());
+    index(entry.value());
+  }
+}

@@ -1,0 +1,81 @@
+package org.candour.config.mutation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.config.prose.PolicyMarkdownRenderer;
+import org.candour.config.yaml.BoundedYamlParser;
+import org.candour.config.yaml.YamlNode;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Mutates a framework in one place and compares it with the original, sentence by sentence. */
+@DisplayName("Every change to a framework shows in the comparison of versions")
+class MutationsAppearInComparisonTest {
+  private static final int SAMPLE = 12;
+  private static final long SEED = 20260318L;
+
+  static Stream<PartnershipId> shipped() {
+    return BundledFrameworks.partnerships().stream();
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void in_some_places(PartnershipId partnership) {
+    assertChangesReported(partnership, SAMPLE);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void in_every_place(PartnershipId partnership) {
+    assertChangesReported(partnership, Integer.MAX_VALUE);
+  }
+
+  private static void assertChangesReported(PartnershipId partnership, int most) {
+    YamlNode.Keys root =
+        BoundedYamlParser.parse(BundledFrameworks.text(partnership), new ErrorCollector())
+            .orElseThrow()
+            .root();
+    PlainPolicy was = PlainPolicy.of(read(RuleRemover.hoistRules(root, root, Optional.empty())));
+    String words = PolicyMarkdownRenderer.of(was);
+    List<Mutation> bends = new ArrayList<>(MutationGenerator.of(root));
+    Collections.shuffle(bends, new Random(SEED));
+    int changed = 0;
+    List<String> wrong = new ArrayList<>();
+    for (Mutation bend : bends.subList(0, Math.min(most, bends.size()))) {
+      Optional<PlainPolicy> is = MutantParser.read(bend.root()).map(PlainPolicy::of);
+      if (is.isEmpty() || PolicyMarkdownRenderer.of(is.get()).equals(words)) {
+        continue;
+      }
+      changed++;
+      List<PolicyChanges.Changed> all = PolicyChanges.between(was, is.get()).all();
+      if (all.isEmpty()) {
+        wrong.add(bend.describe() + ": nothing is told");
+      }
+      all.stream()
+          .filter(otherChanged -> otherChanged.was().equals(otherChanged.is()))
+          .forEach(otherChanged -> wrong.add(bend.describe() + ": " + otherChanged));
+    }
+    assertTrue(changed > 0, "none could be tried");
+    assertEquals(List.of(), wrong);
+  }
+
+  private static Framework read(YamlNode.Keys root) {
+    return MutantParser.read(root).orElseThrow();
+  }
+}

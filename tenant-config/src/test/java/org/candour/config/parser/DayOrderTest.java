@@ -1,0 +1,185 @@
+package org.candour.config.parser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.domain.body.Actor;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Fact dates in an impossible order")
+class DayOrderTest {
+  private static final String TEXT =
+      """
+      partnership: eastshire
+      name: Eastshire
+      version: 1
+      in force from: 2026-01-01
+      changes: First version.
+      documents: { Scheme: Eastshire Scheme }
+      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      tags: { business-unit: the business unit }
+      agencies: { council: { name: Eastshire Council } }
+      posts:
+        manager: { name: Manager, agency: council, is: business-unit }
+      facts:
+        born: { name: Date of birth, takes: date }
+        harmed-on: { name: Day of the harm, takes: date }
+        died-on: { name: Day of death, takes: date, not before: ORDER }
+        called: { name: What the case is called, takes: short text }
+      ladders: { up: { name: Up, rule: ES-1, rungs: [{ who: manager }] } }
+      reviews:
+        review:
+          name: Review
+          concept: rapid review
+          rule: ES-1
+          says: A case is reviewed.
+          cites: Scheme, Review
+          level: refuse
+          tests:
+            child:
+              rule: ES-1
+              name: The person was a child
+              strength: must meet
+              all of: [{ born: born, on: harmed-on, under age: 18, words: The person was a child }]
+          referral: { rule: ES-1 }
+          steps:
+            decide:
+              decision: What is done
+              who: manager
+              rule: ES-1
+              if they disagree: up
+              options: { none: { name: Nothing more, closes: yes } }
+      """;
+  private static final Instant NOW = Instant.parse("2026-03-02T10:00:00Z");
+  private static final PersonId MANAGER = new PersonId("manager");
+
+  private final Framework framework = read("born").framework().orElseThrow();
+  private final List<JournalEntry> journal = new ArrayList<>();
+
+  private static FrameworkReadResult read(String order) {
+    return new FrameworkReader()
+        .read(TEXT.replace("ORDER", order).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static Value date(String text) {
+    return Value.Partly.parse(text)
+        .orElseGet(() -> new Value.Moment(new OnDate(LocalDate.parse(text))));
+  }
+
+  private Ruling submit(JournalEvent... what) {
+    CaseFile caseFile =
+        new CaseFile(
+            JournalSubject.ofCase("case-1"),
+            journal,
+            new FrameworkHistory(List.of(framework)),
+            BankHolidays.of("england-and-wales"),
+            new Appointments(
+                List.of(
+                    new Appointment(
+                        MANAGER,
+                        "council",
+                        new HoldsPost("manager"),
+                        framework.inForceFrom(),
+                        Optional.empty()))));
+    Ruling ruling =
+        Engine.validate(
+            caseFile,
+            new Proposal(
+                List.of(what),
+                new AtInstant(NOW),
+                NOW,
+                new Actor(MANAGER, "manager"),
+                EntryBasis.ACT,
+                Optional.empty()));
+    if (ruling instanceof Ruling.Admitted admitted) {
+      journal.addAll(admitted.entries());
+    }
+    return ruling;
+  }
+
+  private Ruling facts(String... pairs) {
+    Map<String, Value> facts = new java.util.HashMap<>();
+    for (int i = 0; i < pairs.length; i += 2) {
+      facts.put(pairs[i], date(pairs[i + 1]));
+    }
+    return submit(new JournalEvent.FactsRecorded(facts));
+  }
+
+  private static String refusal(Ruling ruling) {
+    return assertInstanceOf(Ruling.Refused.class, ruling).reasons().get(0).says();
+  }
+
+  @Test
+  void are_refused_at_the_field_where_the_framework_sets_it() {
+    submit(new JournalEvent.CaseOpened("ES-1"));
+    String wrong = "“Day of death” lies before “Date of birth”.";
+    assertEquals(wrong, refusal(facts("born", "2019-03-04", "died-on", "2018-03-04")));
+    assertInstanceOf(Ruling.Admitted.class, facts("born", "2019-03-04"));
+    Ruling refused = facts("died-on", "2019-02");
+    assertEquals(wrong, refusal(refused));
+    assertEquals(Optional.of("died-on"), ((Ruling.Refused) refused).reasons().get(0).field());
+    assertInstanceOf(Ruling.Admitted.class, facts("died-on", "2019"));
+  }
+
+  @Test
+  void are_refused_in_a_correction_of_a_recorded_fact() {
+    submit(new JournalEvent.CaseOpened("ES-1"));
+    facts("born", "2019-03-04");
+    facts("born", "2019-03-05", "died-on", "2020-01-01");
+    Ruling older = submit(new JournalEvent.Corrected(2, "born", Map.of("born", date("2021"))));
+    assertInstanceOf(Ruling.Admitted.class, older);
+    assertEquals(
+        "“Day of death” lies before “Date of birth”.",
+        refusal(submit(new JournalEvent.Corrected(3, "born", Map.of("born", date("2021"))))));
+  }
+
+  @Test
+  void are_flagged_where_only_an_age_is_tested_on_that_day() {
+    submit(new JournalEvent.CaseOpened("ES-1"));
+    assertInstanceOf(Ruling.Admitted.class, facts("born", "2019-03-04", "harmed-on", "2019-01-02"));
+    List<EntryFlag> marks = journal.get(1).verdict().marks();
+    assertEquals(
+        List.of("“Day of the harm” lies before “Date of birth”. Check both dates."),
+        marks.stream().map(EntryFlag::says).toList());
+    assertTrue(journal.get(1).verdict().effective());
+    facts("harmed-on", "2019");
+    assertEquals(List.of(), journal.get(2).verdict().marks());
+  }
+
+  @Test
+  void are_set_between_facts_that_have_a_day() {
+    assertTrue(read("born").defects().isEmpty(), () -> read("born").defects().toString());
+    assertEquals(1, read("called").defects().size());
+    assertEquals(1, read("bron").defects().size());
+  }
+}

@@ -1,0 +1,116 @@
+package org.candour.web.admin;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.application.admin.InvitationLinkService;
+import org.candour.application.admin.InvitationLinkService.InvitationDetails;
+import org.candour.application.admin.InvitationLinkService.Standing;
+import org.candour.application.auth.SessionService;
+import org.candour.application.people.AccountProfile;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.http.DemoSignIns;
+import org.candour.http.OidcLogin;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.http.SessionCookie;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.PublicPage;
+import org.candour.web.common.Urls;
+
+/**
+ * Handles an invitation link to a partnership. A GET changes nothing, because email clients also
+ * open links; the link is consumed by a POST after sign-in.
+ */
+@Path("join/{opened}/{secret}")
+@Controller
+@RequestScoped
+public class JoinController {
+  private static final int GONE = 410;
+  private static final int REFUSED = 422;
+
+  @Inject InvitationLinkService joining;
+  @Inject PageResponses pages;
+  @Inject SessionService sessions;
+  @Inject OidcLogin broker;
+  @Inject Instance<DemoSignIns> demoUsers;
+
+  @PathParam("opened")
+  String id = "";
+
+  @PathParam("secret")
+  String secret = "";
+
+  @GET
+  @PublicPage
+  @RateLimited(RateLimit.SIGN_IN)
+  public Response show(@Context HttpServletRequest request, @Context SecurityContext security) {
+    if (security.getUserPrincipal() == null) {
+      return show(joining.find(id, secret), GONE, false);
+    }
+    PersonId person = PageCallerResolver.person(security);
+    return respond(joining.find(id, secret, person, profile(person, request)), GONE);
+  }
+
+  @POST
+  @RateLimited(RateLimit.SIGN_IN)
+  public Response join(@Context HttpServletRequest request, @Context SecurityContext security) {
+    PersonId person = PageCallerResolver.person(security);
+    InvitationDetails invited = joining.join(id, secret, person, profile(person, request));
+    if (invited.standing() == Standing.WAITING) {
+      return PageResponses.redirectTo(Urls.of("join", id, secret));
+    }
+    if (invited.standing() == Standing.OPEN) {
+      return invited.first()
+          ? PageResponses.redirectTo(Urls.of("p", id, "policy", "tasks"))
+          : PageResponses.redirectTo(
+              Urls.of("p", id, "people", "person") + "?who=" + Urls.encode(person.value()),
+              FlashMessage.JOINED);
+    }
+    return respond(invited, REFUSED);
+  }
+
+  /** Read from the ID token in the session, so that no readable copy of the address is stored. */
+  private AccountProfile profile(PersonId person, HttpServletRequest request) {
+    if (demoUsers.isResolvable() && demoUsers.get().isDemoUser(person.value())) {
+      return AccountProfile.DEMO;
+    }
+    return SessionCookie.in(request)
+        .flatMap(sessions::ticket)
+        .map(broker::profile)
+        .orElse(AccountProfile.UNKNOWN);
+  }
+
+  /**
+   * Redirects a user who has already joined by this link to their work list, and otherwise shows
+   * the page.
+   */
+  private Response respond(InvitationDetails invited, int otherwise) {
+    return invited.standing() == Standing.IN
+        ? PageResponses.redirectTo(Urls.of("p", id, "work"))
+        : show(invited, otherwise, true);
+  }
+
+  private Response show(InvitationDetails invited, int otherwise, boolean signedIn) {
+    JoinPage page = JoinPage.of(invited, Urls.of("join", id, secret), signedIn);
+    return pages.show(
+        invited.standing() == Standing.OPEN || invited.standing() == Standing.WAITING
+            ? 200
+            : otherwise,
+        "admin/join.vm",
+        Page.plain(page.title()),
+        page);
+  }
+}

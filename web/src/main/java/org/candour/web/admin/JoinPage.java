@@ -1,0 +1,83 @@
+package org.candour.web.admin;
+
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.candour.application.admin.InvitationLinkService.InvitationDetails;
+import org.candour.application.admin.InvitationLinkService.Standing;
+import org.candour.domain.rule.Reason;
+
+/**
+ * View model of an invitation link: what it is for, or why it cannot be used and what to do.
+ *
+ * @param here the link's URL; empty if it is of no further use
+ * @param open whether it can be used
+ */
+public record JoinPage(
+    String title,
+    String says,
+    String next,
+    String name,
+    String here,
+    boolean open,
+    boolean signedIn) {
+  private static final String ACCOUNT_BINDING_NOTICE =
+      "The account that you sign in with will be yours in this partnership. The link then works no"
+          + " more.";
+
+  private static final String NEEDS_CONFIRMATION =
+      "The account you are signed in with is not verified for the email address that was invited."
+          + " If you have an account for that address, sign out and open this link again. If you"
+          + " continue, the business unit will see your account’s name and email address, and must"
+          + " confirm it before you get access.";
+
+  static JoinPage of(InvitationDetails invited, String here, boolean signedIn) {
+    boolean open = invited.standing() == Standing.OPEN;
+    // Offer sign-in on a used link: its user continues from there, and anyone else's attempt is
+    // recorded.
+    boolean signsIn = invited.standing() == Standing.USED && !signedIn;
+    return new JoinPage(
+        title(invited),
+        open
+            ? describeInvitee(invited)
+            : joinReasons(invited, reason -> Optional.of(reason.says())),
+        open ? next(invited) : joinReasons(invited, Reason::remedy),
+        invited.name(),
+        open || signsIn ? here : "",
+        open,
+        signedIn);
+  }
+
+  private static String next(InvitationDetails invited) {
+    return invited.needsConfirmation() ? NEEDS_CONFIRMATION : ACCOUNT_BINDING_NOTICE;
+  }
+
+  private static String describeInvitee(InvitationDetails invited) {
+    return "This link is for "
+        + invited.name()
+        + (invited.first() ? ", who runs the partnership from now on." : ".");
+  }
+
+  private static String joinReasons(
+      InvitationDetails invited, Function<Reason, Optional<String>> part) {
+    return invited.reasons().stream()
+        .flatMap(reason -> part.apply(reason).stream())
+        .distinct()
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String title(InvitationDetails invited) {
+    return switch (invited.standing()) {
+      case OPEN -> (invited.first() ? "Run " : "Join ") + invited.partnership();
+      case USED -> "This link has been used";
+      case IN -> "You have come in already";
+      case ENDED -> "This link has ended";
+      case REPLACED -> "There is a newer link";
+      case WITHDRAWN -> "You are not invited any more";
+      case WAITING -> "Your account is awaiting confirmation";
+      case DECLINED -> "Your account was not confirmed";
+      case REFUSED, OPERATOR -> "You cannot use this link";
+      case UNKNOWN -> "This link does not work";
+    };
+  }
+}

@@ -1,0 +1,102 @@
+package org.candour.web.admin;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.admin.NewPartnership;
+import org.candour.application.admin.TenantAdminService;
+import org.candour.application.request.PolicyTemplate;
+import org.candour.domain.body.Post;
+import org.candour.domain.rule.Reason;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/** The form that creates a partnership. A choice with a single option is selected automatically. */
+record NewPartnershipForm(TenantAdminService adminService, FormData said) {
+  private static final String NAME = "name";
+  private static final String REGION = "region";
+  private static final String TEMPLATE = "template";
+  private static final String PERSON = "person";
+  private static final String AGENCY = "agency";
+  private static final String POST = "post";
+
+  NewPartnership toRequest() {
+    return new NewPartnership(
+        said.text(NAME),
+        selectedOrOnlyOption(REGION, adminService.regions()),
+        said.text(TEMPLATE),
+        new NewPartnership.FirstAdministrator(
+            said.text(PERSON), said.text(AGENCY), selectedOrOnlyOption(POST, posts())));
+  }
+
+  NewPartnershipPage page(List<Reason> reasons) {
+    List<FieldError> wrong =
+        reasons.stream().map(r -> FieldError.of(r, r.field().orElse(""))).toList();
+    return new NewPartnershipPage(
+        text(NAME, wrong),
+        text(PERSON, wrong),
+        choice(REGION, adminService.regions(), wrong),
+        choice(TEMPLATE, templates(), wrong),
+        choice(AGENCY, agencies(), wrong),
+        choice(POST, posts(), wrong),
+        ErrorSummary.of(wrong));
+  }
+
+  private NewPartnershipPage.Text text(String field, List<FieldError> wrong) {
+    return new NewPartnershipPage.Text(said.text(field), FieldError.messageFor(field, wrong));
+  }
+
+  private NewPartnershipPage.Choice choice(
+      String field, Map<String, String> all, List<FieldError> wrong) {
+    String chosen = selectedOrOnlyOption(field, all);
+    return new NewPartnershipPage.Choice(
+        field,
+        all.entrySet().stream()
+            .map(
+                option ->
+                    new NewPartnershipPage.Option(
+                        option.getKey(),
+                        option.getValue(),
+                        hint(option.getKey()),
+                        option.getKey().equals(chosen)))
+            .toList(),
+        FieldError.messageFor(field, wrong));
+  }
+
+  private String hint(String id) {
+    return adminService.templates().stream()
+        .filter(t -> t.id().equals(id))
+        .map(PolicyTemplate::says)
+        .findFirst()
+        .orElse("");
+  }
+
+  private String selectedOrOnlyOption(String field, Map<String, String> all) {
+    return all.size() == 1 ? all.keySet().iterator().next() : said.text(field);
+  }
+
+  private Map<String, String> templates() {
+    Map<String, String> all = new LinkedHashMap<>();
+    adminService.templates().forEach(t -> all.put(t.id(), t.name()));
+    return all;
+  }
+
+  private Map<String, String> agencies() {
+    Map<String, String> all = new LinkedHashMap<>();
+    adminService
+        .templates()
+        .forEach(t -> t.framework().agencies().values().forEach(a -> all.put(a.id(), a.name())));
+    return all;
+  }
+
+  /** Returns the business unit posts, whose holders run a partnership. */
+  private Map<String, String> posts() {
+    Map<String, String> all = new LinkedHashMap<>();
+    adminService.templates().stream()
+        .flatMap(t -> t.framework().posts().values().stream())
+        .filter(Post::runs)
+        .forEach(post -> all.put(post.id(), post.name()));
+    return all;
+  }
+}

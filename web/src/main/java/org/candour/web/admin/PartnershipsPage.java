@@ -1,0 +1,48 @@
+package org.candour.web.admin;
+
+import java.time.Instant;
+import java.util.List;
+import org.candour.application.admin.TenantSummary;
+import org.candour.domain.time.LondonTime;
+
+/** View model of the installation's partnerships. It shows none of their casework. */
+public record PartnershipsPage(List<Row> rows) {
+  /**
+   * One partnership.
+   *
+   * @param administrator text saying whether its first user has accepted the invitation
+   * @param anew whether its invitation link can be reissued
+   */
+  public record Row(
+      String id, String name, String opened, String closed, String administrator, boolean anew) {}
+
+  static PartnershipsPage of(List<TenantSummary> all, Instant now) {
+    return new PartnershipsPage(
+        all.stream().map(tenantSummary -> row(tenantSummary, now)).toList());
+  }
+
+  private static Row row(TenantSummary tenantSummary, Instant now) {
+    return new Row(
+        tenantSummary.id().value(),
+        tenantSummary.name(),
+        day(tenantSummary.opened()),
+        tenantSummary.closed().map(PartnershipsPage::day).orElse(""),
+        tenantSummary.link().map(link -> administrator(link, now)).orElse("Named by the settings"),
+        tenantSummary.closed().isEmpty()
+            && tenantSummary.link().filter(l -> l.taken().isEmpty()).isPresent());
+  }
+
+  private static String administrator(TenantSummary.Link link, Instant now) {
+    return link.taken()
+        .map(taken -> "Came in on " + day(taken))
+        .orElseGet(
+            () ->
+                now.isBefore(link.until())
+                    ? "Has not come in yet. The link ends on " + day(link.until())
+                    : "Has not come in, and the link has ended");
+  }
+
+  static String day(Instant at) {
+    return LondonTime.format(LondonTime.dayOf(at));
+  }
+}

@@ -1,0 +1,78 @@
+package org.candour.web.auth;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.admin.OperatorAccessService;
+import org.candour.application.comparison.ScrutinyStatisticsService;
+import org.candour.application.request.ListRows.Membership;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.admin.OperatorController;
+import org.candour.web.common.Link;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.savedforms.SavedForms;
+
+/**
+ * Handles the home page. Redirects a user with one partnership to its work list and shows other
+ * users a choice. Any form saved when the user's session ended is offered first.
+ */
+@Path("")
+@Controller
+@RequestScoped
+public class HomePageController {
+  @Inject Casework casework;
+  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject OperatorAccessService operating;
+  @Inject SavedForms kept;
+  @Inject PageResponses pages;
+
+  @GET
+  public Response enter(
+      @QueryParam("later") @DefaultValue("") String later,
+      @Context HttpServletRequest request,
+      @Context SecurityContext security) {
+    PersonId person = PageCallerResolver.person(security);
+    if (later.isEmpty() && !kept.of(person, request).isEmpty()) {
+      return PageResponses.redirectTo(SavedFormsController.ADDRESS);
+    }
+    List<Membership> all = casework.partnerships().of(person);
+    boolean operates = operating.isOperator(person);
+    if (all.isEmpty() && operates) {
+      return PageResponses.redirectTo(OperatorController.ADDRESS);
+    }
+    return all.size() == 1 && !operates
+        ? PageResponses.redirectTo(workUrl(all.get(0)))
+        : pages.show(
+            "auth/choose.vm",
+            Page.plain("Choose a partnership"),
+            new Choices(
+                all.stream().map(m -> Link.to(m.name(), workUrl(m))).toList(),
+                scrutiny.scrutinises(person),
+                operates));
+  }
+
+  /**
+   * The destinations available to the user.
+   *
+   * @param scrutinises whether the user may compare partnerships
+   * @param operates whether the user is an operator, who opens and closes partnerships
+   */
+  public record Choices(List<Link> partnerships, boolean scrutinises, boolean operates) {}
+
+  private static String workUrl(Membership in) {
+    return Urls.of("p", in.partnership(), "work");
+  }
+}

@@ -1,0 +1,116 @@
+package org.candour.web.auth;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.http.LoginFailedException;
+import org.candour.http.OidcLogin;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.http.ScopeRefusedException;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.PublicPage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the OpenID Connect sign-in flow: the redirect to the provider and the callback from it.
+ */
+@Path("")
+@Controller
+@RequestScoped
+@PublicPage
+public class OidcLoginController {
+  private static final Logger LOG = Logger.getLogger(OidcLoginController.class.getName());
+
+  @Inject OidcLogin broker;
+  @Inject BrowserSessionService sessions;
+  @Inject PageResponses pages;
+
+  @GET
+  @Path("sign-in/go")
+  public Response redirectToProvider(@QueryParam("to") @Nullable String to) {
+    requireProvider();
+    try {
+      OidcLogin.LoginRedirect departure =
+          broker.startLogin(SignInController.safeRedirectTarget(to));
+      return Response.seeOther(departure.address())
+          .header(HttpHeaders.SET_COOKIE, departure.cookie())
+          .build();
+    } catch (LoginFailedException e) {
+      return failed(e);
+    }
+  }
+
+  @GET
+  @Path("sign-in/back")
+  @RateLimited(RateLimit.SIGN_IN)
+  public Response handleCallback(@Context HttpServletRequest request) {
+    requireProvider();
+    try {
+      OidcLogin.LoginResult arrival =
+          broker.completeLogin(request.getQueryString(), cookies(request));
+      return sessions
+          .begin(
+              request,
+              person(arrival),
+              Optional.of(arrival.ticket()),
+              SignInController.safeRedirectTarget(arrival.to()))
+          .header(HttpHeaders.SET_COOKIE, arrival.cookie())
+          .build();
+    } catch (ScopeRefusedException refused) {
+      LOG.warning(refused.getMessage());
+      Response.ResponseBuilder retry = Response.seeOther(refused.retry());
+      refused.cookies().forEach(cookie -> retry.header(HttpHeaders.SET_COOKIE, cookie));
+      return retry.build();
+    } catch (LoginFailedException e) {
+      return failed(e);
+    }
+  }
+
+  private void requireProvider() {
+    if (!broker.isConfigured()) {
+      throw new NotFoundException();
+    }
+  }
+
+  private static PersonId person(OidcLogin.LoginResult arrival) throws LoginFailedException {
+    return PersonId.of(arrival.person())
+        .orElseThrow(
+            () ->
+                new LoginFailedException(
+                    LoginFailedException.Why.UNPROVEN,
+                    "what the issuer calls somebody (sub) has not 1 to "
+                        + PersonId.LONGEST
+                        + " characters"));
+  }
+
+  private Response failed(LoginFailedException why) {
+    LOG.log(Level.WARNING, why, () -> "nobody was signed in");
+    SignInFailedPage page = SignInFailedPage.of(why.why());
+    return pages.show(page.status(), "auth/failed.vm", Page.plain(page.title()), page);
+  }
+
+  private static Map<String, String> cookies(HttpServletRequest request) {
+    return Stream.ofNullable(request.getCookies())
+        .flatMap(Arrays::stream)
+        .collect(Collectors.toMap(Cookie::getName, Cookie::getValue, (first, again) -> first));
+  }
+}

@@ -1,0 +1,148 @@
+package org.candour.web.casemigration;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.casemigration.CaseMigrationView;
+import org.candour.application.casemigration.DryRunView;
+import org.candour.application.request.ListRows;
+import org.candour.application.store.moves.DryRunRepository.TrialRow;
+import org.candour.domain.time.AtInstant;
+import org.candour.web.common.Pager;
+import org.candour.web.form.ErrorSummary;
+
+/**
+ * View model of the dry run and case migration for a published version.
+ *
+ * @param tries whether the user may start a dry run
+ * @param moves whether the user may migrate cases now
+ * @param notYet why migration is unavailable; empty if it is available
+ * @param all the number of eligible cases, as text
+ * @param rows the cases that would change, for selection
+ * @param moving the migration's progress; empty if none has been started
+ */
+public record CaseMigrationPage(
+    int version,
+    String action,
+    String key,
+    boolean runs,
+    boolean tries,
+    boolean moves,
+    String notYet,
+    String all,
+    DryRunPage trial,
+    List<Row> rows,
+    Pager pager,
+    List<Progress> moving,
+    ErrorSummary wrong) {
+  private static final int SIZE = 50;
+
+  /** A case and all the changes to it. */
+  public record Row(String reference, String href, List<String> changes, boolean ticked) {}
+
+  /**
+   * The progress of a migration.
+   *
+   * @param staying the cases that stay on their version, with the reasons
+   */
+  public record Progress(
+      boolean running, String says, int percent, List<UnmigratedCase> staying, String others) {}
+
+  /** A case that stays on its version. */
+  public record UnmigratedCase(String reference, String href, String why) {}
+
+  /** The request state and permissions from which the page is built. */
+  record PageContext(
+      int version,
+      String base,
+      String key,
+      boolean runs,
+      boolean tries,
+      String notYet,
+      int page,
+      Set<String> ticked,
+      ErrorSummary wrong) {}
+
+  static CaseMigrationPage of(
+      PageContext asked, Optional<DryRunView> trial, Optional<CaseMigrationView> move) {
+    boolean moving = move.filter(view -> view.waiting() > 0).isPresent();
+    boolean tried = trial.filter(view -> view.state() == TrialRow.State.DONE).isPresent();
+    String address = asked.base() + "/policy/versions/" + asked.version() + "/cases";
+    ListRows.Page<Row> rows = rows(asked, trial);
+    long able = rows.total() + trial.map(DryRunView::same).orElse(0);
+    return new CaseMigrationPage(
+        asked.version(),
+        address,
+        asked.key(),
+        asked.runs(),
+        asked.tries(),
+        asked.runs() && tried && !moving && asked.notYet().isEmpty() && able > 0,
+        asked.notYet(),
+        DryRunChangeLine.cases(able),
+        trial.map(view -> DryRunPage.of(view, asked.base())).orElseGet(DryRunPage::none),
+        rows.rows(),
+        Pager.of(rows, address + "?page="),
+        move.map(view -> progress(view, asked.base())).stream().toList(),
+        asked.wrong());
+  }
+
+  private static ListRows.Page<Row> rows(PageContext asked, Optional<DryRunView> trial) {
+    List<String> named = trial.map(DryRunView::named).orElse(List.of());
+    int from = Math.min(named.size(), (asked.page() - 1) * SIZE);
+    return new ListRows.Page<>(
+        named.subList(from, Math.min(named.size(), from + SIZE)).stream()
+            .map(reference -> row(asked, trial.orElseThrow(), reference))
+            .toList(),
+        asked.page(),
+        SIZE,
+        named.size());
+  }
+
+  private static Row row(PageContext asked, DryRunView trial, String reference) {
+    return new Row(
+        reference,
+        asked.base() + "/cases/" + reference,
+        trial.changes().stream()
+            .filter(
+                change -> change.cases().stream().anyMatch(c -> c.reference().equals(reference)))
+            .map(change -> change.describe() + ".")
+            .toList(),
+        asked.ticked().contains(reference));
+  }
+
+  private static Progress progress(CaseMigrationView move, String base) {
+    long all = move.waiting() + move.moved() + move.refused() + move.stopped();
+    boolean running = move.waiting() > 0;
+    String begun =
+        " " + move.by() + " began this on " + new AtInstant(move.startedAt()).words() + ".";
+    long others = move.refused() - move.staying().size();
+    return new Progress(
+        running,
+        (running
+                ? move.moved()
+                    + " of "
+                    + DryRunChangeLine.cases(all)
+                    + " go by this version so far."
+                : DryRunChangeLine.cases(move.moved())
+                    + (move.moved() == 1 ? " was" : " were")
+                    + " moved to this version."
+                    + (move.stopped() > 0
+                        ? " It was stopped before "
+                            + DryRunChangeLine.cases(move.stopped())
+                            + " had their turn."
+                        : ""))
+            + begun,
+        all == 0 ? 100 : (int) (100 * (all - move.waiting()) / all),
+        move.staying().stream()
+            .map(
+                stays ->
+                    new UnmigratedCase(
+                        stays.reference(), base + "/cases/" + stays.reference(), stays.why()))
+            .toList(),
+        others > 0
+            ? DryRunChangeLine.cases(others)
+                + " that you cannot open "
+                + (others == 1 ? "stays on its version too." : "stay on their version too.")
+            : "");
+  }
+}

@@ -1,0 +1,102 @@
+package org.candour.web.common;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepDeadline;
+
+/**
+ * A status badge. It has a shape, text and a colour, so that its meaning never depends on just one
+ * of them.
+ *
+ * @param look the name of its shape and colour in the style sheet
+ */
+public record Badge(Look look, String words) {
+  private static final int DUE_SOON_DAYS = 3;
+
+  /** The badge styles. */
+  public enum Look {
+    OVER,
+    RISK,
+    TRACK,
+    DONE,
+    REST;
+
+    /** Returns the name used in the style sheet. */
+    public String code() {
+      return name().toLowerCase(java.util.Locale.ROOT);
+    }
+  }
+
+  /** Returns the badge for an open deadline, counted in London days. */
+  public static Badge due(Instant dueBefore, Instant now) {
+    return open(lastDay(dueBefore), !now.isBefore(dueBefore), LondonTime.dayOf(now));
+  }
+
+  /** Returns the badge for a step's deadline. */
+  public static Badge of(StepDeadline due, Instant now) {
+    return switch (due.state()) {
+      case MET -> new Badge(Look.DONE, due.dueBefore().isPresent() ? "Done in time" : "Done");
+      case MET_LATE ->
+          new Badge(
+              Look.RISK,
+              due.target()
+                  ? "Done after the target"
+                  : "Done " + due.late(now).map(by -> by + " ").orElse("") + "late");
+      case MISSED -> new Badge(Look.RISK, "Missed");
+      case NOT_YET_RUNNING ->
+          new Badge(Look.REST, due.reckoning().isPresent() ? "Waits" : "No date yet");
+      case NO_LONGER_ASKED -> new Badge(Look.REST, "No longer asked");
+      case OPEN, OVERDUE ->
+          due.dueBefore()
+              .map(at -> running(due, at, now))
+              .orElse(new Badge(Look.REST, "No date set"));
+    };
+  }
+
+  /**
+   * Returns the badge for a list row. A date that has passed without being overdue was only a
+   * target.
+   */
+  public static Badge listed(Instant dueBefore, boolean overdue, Instant now) {
+    return forTargetOrDeadline(!overdue, dueBefore, now);
+  }
+
+  /** Returns the badge for a running deadline, giving any lateness in the unit of its limit. */
+  private static Badge running(StepDeadline due, Instant dueBefore, Instant now) {
+    return due.lateAt(new AtInstant(now))
+        .map(
+            by ->
+                due.target()
+                    ? new Badge(Look.RISK, "Target passed by " + by)
+                    : new Badge(Look.OVER, "Overdue by " + by))
+        .orElseGet(() -> forTargetOrDeadline(due.target(), dueBefore, now));
+  }
+
+  private static Badge forTargetOrDeadline(boolean target, Instant dueBefore, Instant now) {
+    Badge plain = due(dueBefore, now);
+    return target && plain.look == Look.OVER
+        ? new Badge(Look.RISK, plain.words.replace("Overdue", "Target passed"))
+        : plain;
+  }
+
+  private static Badge open(LocalDate day, boolean late, LocalDate today) {
+    long days = ChronoUnit.DAYS.between(today, day);
+    if (late) {
+      return new Badge(Look.OVER, days == 0 ? "Overdue since today" : "Overdue by " + count(-days));
+    }
+    String words = days == 0 ? "Due today" : days == 1 ? "Due tomorrow" : "Due in " + count(days);
+    return new Badge(days <= DUE_SOON_DAYS ? Look.RISK : Look.TRACK, words);
+  }
+
+  private static String count(long days) {
+    return days == 1 ? "1 day" : days + " days";
+  }
+
+  /** Returns the last day that is in time for a deadline given as an exclusive instant. */
+  public static LocalDate lastDay(Instant dueBefore) {
+    return LondonTime.lastDay(dueBefore);
+  }
+}

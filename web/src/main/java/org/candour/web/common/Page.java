@@ -1,0 +1,103 @@
+package org.candour.web.common;
+
+import java.util.List;
+import org.candour.application.request.Caller;
+
+/**
+ * View model for the layout shared by all pages. Absent texts are empty strings.
+ *
+ * @param title the page title, without the service name
+ * @param failed whether the page reports errors, which adds a prefix to the title
+ * @param policy the URL of the partnership's policy page
+ * @param banner the flash message for the notification banner
+ * @param closed whether the partnership is closed and so read-only
+ */
+public record Page(
+    String title,
+    boolean failed,
+    String partnership,
+    String home,
+    String policy,
+    String user,
+    String capacity,
+    List<Link> menu,
+    List<Link> crumbs,
+    String banner,
+    boolean closed) {
+  public static final CsrfField NO_FORM = new CsrfField("csrf", "");
+
+  public Page {
+    menu = List.copyOf(menu);
+    crumbs = List.copyOf(crumbs);
+  }
+
+  /** Creates the layout for a page outside any partnership. */
+  public static Page plain(String title) {
+    return new Page(title, false, "", "/", "", "", "", List.of(), List.of(), "", false);
+  }
+
+  /** Creates the layout for a partnership page in the given menu section. */
+  public static Page of(Caller caller, MenuSection section, String title) {
+    String base = Urls.of("p", caller.who().partnership().value());
+    List<Link> menu =
+        List.of(MenuSection.values()).stream()
+            .filter(s -> s.isVisibleTo(caller))
+            .map(s -> new Link(s.label(), base + s.path(), s == section))
+            .toList();
+    return new Page(
+        title,
+        false,
+        caller.framework().name(),
+        base + MenuSection.WORK.path(),
+        base + MenuSection.POLICY.path(),
+        caller.name(),
+        String.join(", ", caller.capacities()),
+        menu,
+        List.of(),
+        "",
+        caller.closed());
+  }
+
+  /** Returns the URL of the partnership's calendar of non-working days. */
+  public String calendar() {
+    return home.replaceFirst("/work$", "/calendar");
+  }
+
+  /** Returns the URL of the case search. */
+  public String find() {
+    return home.replaceFirst("/work$", "/cases");
+  }
+
+  /** Returns the URL of the user's email preferences. */
+  public String mail() {
+    return home.replaceFirst("/work$", "/mail");
+  }
+
+  /** Returns a copy with these breadcrumbs. */
+  public Page withBreadcrumbs(Link... above) {
+    return new Page(
+        title,
+        failed,
+        partnership,
+        home,
+        policy,
+        user,
+        capacity,
+        menu,
+        List.of(above),
+        banner,
+        closed);
+  }
+
+  /** Returns a copy with the error state set. */
+  public Page failing(boolean fails) {
+    return new Page(
+        title, fails, partnership, home, policy, user, capacity, menu, crumbs, banner, closed);
+  }
+
+  /** Returns a copy with this flash message. */
+  public Page withBanner(String done) {
+    return new Page(
+        title, failed, partnership, home, policy, user, capacity, menu, crumbs, done, closed);
+  }
+}

@@ -1,0 +1,70 @@
+package org.candour.web.common;
+
+import java.util.List;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+
+/**
+ * View model for a reason: the problem, the remedy, and the rule with its citation in the
+ * partnership's document.
+ *
+ * @param rule the rule ID, or empty if no rule applies
+ * @param assumed the interpretation used where the document is unclear
+ * @param states the rule's text, for a field error whose message does not already include it
+ */
+public record ReasonView(
+    String says, String remedy, String rule, String cites, String assumed, String states) {
+  /** Creates a view that needs no separate rule text. */
+  public ReasonView(String says, String remedy, String rule, String cites, String assumed) {
+    this(says, remedy, rule, cites, assumed, "");
+  }
+
+  public static ReasonView of(Reason reason) {
+    return new ReasonView(
+        reason.says(),
+        remedy(reason),
+        reason.rule().map(r -> r.id().value()).orElse(""),
+        reason.rule().map(r -> r.cites().words()).orElse(""),
+        reason.rule().flatMap(Rule::assumed).orElse(""),
+        reason
+            .rule()
+            .map(Rule::says)
+            .filter(s -> reason.field().isPresent() && !reason.says().contains(s))
+            .orElse(""));
+  }
+
+  /** Returns the reason's own remedy or, if it has none, says who may override the rule. */
+  private static String remedy(Reason reason) {
+    String ownRemedy = reason.remedy().orElse("");
+    return reason
+        .rule()
+        .filter(rule -> rule.level() == Enforcement.REFUSE_UNLESS_REASON && ownRemedy.isEmpty())
+        .flatMap(Rule::setAside)
+        .map(who -> "Only the " + who.words() + " may go past this rule, with a reason.")
+        .orElse(ownRemedy);
+  }
+
+  /** Creates a view of a rule's text and citation. */
+  public static ReasonView of(Rule rule) {
+    return new ReasonView(
+        rule.says(), "", rule.id().value(), rule.cites().words(), rule.assumed().orElse(""));
+  }
+
+  public static List<ReasonView> of(List<Reason> reasons) {
+    return reasons.stream().map(ReasonView::of).toList();
+  }
+
+  /**
+   * Returns whether any acting user may override the rule with a justification. Some rules reserve
+   * that to particular roles.
+   */
+  public static boolean isOverridableByAnyUser(Reason reason) {
+    return isOverridable(reason) && reason.rule().flatMap(Rule::setAside).isEmpty();
+  }
+
+  /** Returns whether the rule can be overridden with a written justification. */
+  public static boolean isOverridable(Reason reason) {
+    return reason.rule().map(r -> r.level() == Enforcement.REFUSE_UNLESS_REASON).orElse(false);
+  }
+}

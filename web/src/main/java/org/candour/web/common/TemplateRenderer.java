@@ -1,0 +1,66 @@
+package org.candour.web.common;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import java.io.StringWriter;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.velocity.VelocityContext;
+import org.apache.velocity.app.VelocityEngine;
+import org.apache.velocity.util.introspection.SecureUberspector;
+import org.candour.web.sandbox.note.SandboxBanner;
+
+/**
+ * Renders templates with the shared Velocity engine. A page is rendered in full before any of it is
+ * sent.
+ */
+@ApplicationScoped
+public class TemplateRenderer {
+  private static final String ROOT = "pages/";
+
+  private final VelocityEngine engine = new VelocityEngine(settings());
+
+  /** Renders a template to a string. Strict mode makes an unresolved reference an error. */
+  public String render(String template, Map<String, ?> model) {
+    StringWriter out = new StringWriter();
+    Map<String, Object> all = new HashMap<>(model);
+    all.putIfAbsent("session", SessionExpiryView.NONE);
+    all.putIfAbsent("sandbox", SandboxBanner.NONE);
+    engine.getTemplate(ROOT + template).merge(new VelocityContext(all), out);
+    return out.toString();
+  }
+
+  public static Properties settings() {
+    Properties set = new Properties();
+    set.setProperty("resource.loaders", "class");
+    set.setProperty(
+        "resource.loader.class.class",
+        "org.apache.velocity.runtime.resource.loader.ClasspathResourceLoader");
+    set.setProperty("resource.loader.class.cache", "true");
+    set.setProperty("resource.default_encoding", "UTF-8");
+    set.setProperty("runtime.strict_mode.enable", "true");
+    set.setProperty("runtime.strict_math", "true");
+    set.setProperty("velocimacro.arguments.strict", "true");
+    set.setProperty("velocimacro.inline.allow", "false");
+    set.setProperty(
+        "velocimacro.library.path",
+        String.join(
+            ",",
+            ROOT + "common/layout.vm",
+            ROOT + "common/parts.vm",
+            ROOT + "form/fields.vm",
+            ROOT + "subjectaccess/parts.vm",
+            ROOT + "actions/parts.vm",
+            ROOT + "meetings/parts.vm",
+            ROOT + "admin/fields.vm",
+            ROOT + "people/fields.vm",
+            ROOT + "policy/parts/fields.vm",
+            ROOT + "policy/drafts/parts.vm",
+            ROOT + "packs/blocks.vm",
+            ROOT + "casemigration/trial.vm"));
+    set.setProperty("parser.space_gobbling", "structured");
+    set.setProperty("introspector.uberspect.class", SecureUberspector.class.getName());
+    set.setProperty("event_handler.reference_insertion.class", HtmlEscapingHandler.class.getName());
+    return set;
+  }
+}

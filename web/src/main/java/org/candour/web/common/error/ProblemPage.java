@@ -1,0 +1,196 @@
+package org.candour.web.common.error;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.http.RequestId;
+import org.candour.web.common.Page;
+import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.savedforms.FormBodyFilter;
+
+/**
+ * An error page that says what went wrong and what the user can do.
+ *
+ * @param texts free text the user entered, shown because it is not stored anywhere
+ * @param again the submitted form, for resubmitting unchanged
+ */
+public record ProblemPage(
+    int status, String title, List<String> paragraphs, List<String> texts, Resend again) {
+  private static final String UNAVAILABLE_TITLE = "The records cannot be reached just now";
+
+  public ProblemPage {
+    paragraphs = List.copyOf(paragraphs);
+    texts = List.copyOf(texts);
+  }
+
+  private ProblemPage(int status, String title, List<String> paragraphs) {
+    this(status, title, paragraphs, List.of(), Resend.NOTHING);
+  }
+
+  /** The 404 page for a form whose target is missing or inaccessible. It does not reveal which. */
+  static ProblemPage gone(List<String> texts) {
+    return new ProblemPage(
+        404,
+        "This form can no longer be sent",
+        List.of(
+            "What it was for is not there any more, or you do not have access to it. It may have"
+                + " been done already, by you or by somebody else. Nothing was saved this time.",
+            "This is what you wrote. Copy what you still need."),
+        texts,
+        Resend.NOTHING);
+  }
+
+  /** Renders the page as an HTTP response. */
+  Response toResponse(TemplateRenderer templates) {
+    return Response.status(status)
+        .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
+        .entity(render(templates))
+        .build();
+  }
+
+  /** Renders the page as HTML. */
+  String render(TemplateRenderer templates) {
+    return templates.render(
+        "common/problem.vm", Map.of("page", Page.plain(title), "view", this, "csrf", Page.NO_FORM));
+  }
+
+  /**
+   * Returns the request ID that an operator can search for in the log, or an empty string outside a
+   * request.
+   */
+  public String reference() {
+    return RequestId.current().orElse("");
+  }
+
+  static ProblemPage internalError() {
+    return new ProblemPage(
+        500,
+        "Sorry, there is a problem with the service",
+        List.of(
+            "Try again later. Nothing was half saved: what you sent was either kept whole or not at"
+                + " all.",
+            "If it goes on, tell the people who run the service."));
+  }
+
+  /** The 503 page shown when the database is unavailable. */
+  static ProblemPage databaseUnavailable() {
+    return new ProblemPage(
+        503,
+        UNAVAILABLE_TITLE,
+        List.of("Wait a minute, then open the page again. Nothing that was saved is lost."));
+  }
+
+  /**
+   * The 503 page for a form submission. The page holds the fields for resubmission; a form with
+   * files relies on a browser reload instead.
+   */
+  static ProblemPage databaseUnavailable(Resend again) {
+    return new ProblemPage(
+        503,
+        UNAVAILABLE_TITLE,
+        again.fields().isEmpty()
+            ? List.of(
+                "Your browser still has what you sent, with its files. Wait a minute, then reload this page and agree to send it again.",
+                "Do not close this page before that.")
+            : List.of(
+                "What you sent is kept on this page. Wait a minute, then send it again. It is saved"
+                    + " once, however often you send it.",
+                "Do not close this page before that."),
+        List.of(),
+        again);
+  }
+
+  static ProblemPage expiredForm() {
+    return new ProblemPage(
+        403,
+        "This form can no longer be sent",
+        List.of(
+            "The form was opened before you signed in, or in another browser. Nothing was saved.",
+            "Go back, copy anything you wrote, open the page again and send it once more."));
+  }
+
+  static ProblemPage of(int status) {
+    return switch (status) {
+      case 403 ->
+          new ProblemPage(
+              status,
+              "You cannot do this",
+              List.of("What you hold in this partnership does not carry it."));
+      case 404 ->
+          new ProblemPage(
+              status,
+              "Page not found",
+              List.of(
+                  "If you typed the address, check that it is correct.",
+                  "If you followed a link, the page may be one that you do not have access to."));
+      case 405 ->
+          new ProblemPage(
+              status,
+              "This cannot be done at this address",
+              List.of(
+                  "What was sent is not something that this page takes. Nothing was saved.",
+                  "Go to the start page and find what you want to do from there."));
+      case 409 ->
+          new ProblemPage(
+              status,
+              "This has changed since you opened it",
+              List.of("Open the page again to see how it is now. Nothing was saved."));
+      case 413 ->
+          new ProblemPage(
+              status,
+              "What you sent is too large",
+              List.of(
+                  "Nothing was saved.",
+                  "Go back: what you wrote is still in the form. Shorten the longest text and send"
+                      + " it again."));
+      case 429 ->
+          new ProblemPage(
+              status,
+              "You have asked for this too often",
+              List.of(
+                  "Nothing was saved. Wait a minute, go back and try again.",
+                  "This can also happen when others are creating packs or downloading large files. If it goes on, tell the people who run the service."));
+      case 500, 502, 503, 504 ->
+          new ProblemPage(
+              status,
+              "Sorry, there is a problem with the service",
+              List.of("Try again later. Nothing was saved unless a page says so."));
+      default ->
+          new ProblemPage(
+              status,
+              "The service could not read what was sent",
+              List.of("Go back and try again. Nothing was saved."));
+    };
+  }
+
+  /**
+   * A submitted form that can be resubmitted from the error page.
+   *
+   * @param address the form's action URL
+   */
+  public record Resend(String address, List<SubmittedField> fields) {
+    static final Resend NOTHING = new Resend("", List.of());
+
+    /** A submitted field name and value. */
+    public record SubmittedField(String name, String value) {}
+
+    /** Captures the request's form, or returns {@code NOTHING} if it has none. */
+    static Resend of(HttpServletRequest request) {
+      String query = Optional.ofNullable(request.getQueryString()).map(q -> "?" + q).orElse("");
+      List<SubmittedField> fields =
+          FormBodyFilter.postedForm(request)
+              .map(
+                  form ->
+                      form.all().entrySet().stream()
+                          .flatMap(
+                              e ->
+                                  e.getValue().stream().map(v -> new SubmittedField(e.getKey(), v)))
+                          .toList())
+              .orElse(List.of());
+      return fields.isEmpty() ? NOTHING : new Resend(request.getRequestURI() + query, fields);
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package org.candour.web.common.savedforms;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.candour.application.auth.SavedForm;
+import org.candour.application.auth.SavedFormService.Purpose;
+import org.candour.web.common.HtmlEscapingHandler;
+import org.candour.web.common.TemplateRenderer;
+
+/**
+ * Restores the input that a user had entered when their session ended or they left the page.
+ *
+ * <p>The page is rendered afresh and the saved values are put into its fields. Nothing is
+ * submitted, and the page's own state, such as the version seen and the idempotency key, is
+ * current.
+ */
+@ApplicationScoped
+public class FormInputRestorer {
+  /** Query parameter holding the ID of the saved form to restore. */
+  static final String PARAMETER = "kept";
+
+  private static final String MAIN = "id=\"main-content\">";
+
+  /** Path prefixes under which a form's action URL also serves a page on GET. */
+  private static final Pattern BACK_URL_PATHS = Pattern.compile("/(p|operator)/");
+
+  @Inject SavedForms kept;
+  @Inject TemplateRenderer templates;
+
+  public String refill(String page, HttpServletRequest request) {
+    return request.getMethod().equals("GET")
+        ? kept.formToRefill(request).map(form -> refilled(page, form)).orElse(page)
+        : page;
+  }
+
+  /**
+   * Adds to a POST response the URL to load when the user navigates back to it, because browsers do
+   * not repeat a POST.
+   *
+   * @param done whether the action succeeded; if not, and the page shows the form again, the input
+   *     is saved and restored at that URL
+   */
+  public String addBackUrl(
+      String page, boolean done, HttpServletRequest request, HttpServletResponse response) {
+    String here = request.getRequestURI();
+    if (!request.getMethod().equals("POST") || !BACK_URL_PATHS.matcher(here).lookingAt()) {
+      return page;
+    }
+    boolean written = !done && RefilledForm.containsForm(page, here);
+    Optional<SavedForms.SavedFormLink> kept =
+        written ? this.kept.saveForBack(Purpose.GIVEN_BACK, request) : Optional.empty();
+    kept.ifPresent(way -> response.addHeader("Set-Cookie", way.cookie()));
+    return written && kept.isEmpty() // not saved, so leave the browser able to resubmit
+        ? page
+        : page.replace(
+            MAIN,
+            "id=\"main-content\" data-back=\""
+                + HtmlEscapingHandler.escape(
+                    kept.map(SavedForms.SavedFormLink::address).orElse(here))
+                + "\">");
+  }
+
+  private String refilled(String page, SavedForm form) {
+    RefilledForm filled = RefilledForm.of(page, form);
+    String note =
+        templates.render(
+            "common/refilled.vm",
+            Map.of(
+                "late",
+                Purpose.of(form.id()) == Purpose.TOO_LATE,
+                "placed",
+                filled.placed(),
+                "texts",
+                filled.left(),
+                "files",
+                SavedForms.files(form)));
+    int main = filled.page().indexOf(MAIN);
+    return main < 0
+        ? filled.page()
+        : new StringBuilder(filled.page()).insert(main + MAIN.length(), note).toString();
+  }
+
+  /** Returns the values that look like free text, meaning those that contain whitespace. */
+  static List<String> freeTexts(Map<String, List<String>> fields) {
+    return fields.entrySet().stream()
+        .filter(field -> !field.getKey().equals(RawPostedForm.FILES))
+        .flatMap(field -> field.getValue().stream())
+        .map(String::strip)
+        .filter(t -> t.chars().anyMatch(Character::isWhitespace))
+        .toList();
+  }
+}

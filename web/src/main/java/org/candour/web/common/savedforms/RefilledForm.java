@@ -1,0 +1,200 @@
+package org.candour.web.common.savedforms;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.candour.application.auth.SavedForm;
+import org.candour.web.common.HtmlEscapingHandler;
+
+/**
+ * A page with saved input restored into its form.
+ *
+ * <p>Works on the rendered HTML, so every form is supported without code of its own. Labels and
+ * hidden fields stay as rendered, except for the fingerprints of the values that the user
+ * originally saw.
+ *
+ * @param placed whether the page contains the form
+ * @param left saved texts that no longer have a field
+ */
+record RefilledForm(String page, boolean placed, List<String> left) {
+  private static final Pattern FORM =
+      Pattern.compile("<form\\b([^>]*)>(.*?)</form>", Pattern.DOTALL);
+  private static final Pattern FIELD =
+      Pattern.compile(
+          "<input\\b([^>]*)>|<textarea\\b([^>]*)>(.*?)</textarea>|<select\\b([^>]*)>(.*?)</select>",
+          Pattern.DOTALL);
+  private static final Pattern OPTION = Pattern.compile("<option\\b([^>]*)>");
+  private static final Pattern ATTRIBUTE = Pattern.compile("([a-z-]+)(?:=\"([^\"]*)\")?");
+  private static final Set<String> SKIPPED_INPUT_TYPES =
+      Set.of("hidden", "submit", "button", "file");
+
+  /**
+   * Hidden fields restored as submitted: the fingerprints of the values that the saved input was
+   * based on, which may have changed since.
+   */
+  private static final Set<String> RESTORED_HIDDEN_FIELDS = Set.of("shown");
+
+  private static final Set<String> TICKED = Set.of("radio", "checkbox");
+
+  static RefilledForm of(String page, SavedForm kept) {
+    return new Filler(kept).fill(page);
+  }
+
+  /** Returns whether the page has a form that posts to this URL. */
+  static boolean containsForm(String page, String address) {
+    return FORM.matcher(page).results().anyMatch(m -> postsTo(address, attributes(m.group(1))));
+  }
+
+  private static boolean postsTo(String address, Map<String, String> form) {
+    return "post".equals(form.get("method"))
+        && form.getOrDefault("action", address).equals(address);
+  }
+
+  /** Fills one page and tracks which fields it has restored. */
+  private static final class Filler {
+    private final SavedForm kept;
+    private final Set<String> names = new HashSet<>();
+    private final Map<String, Integer> times = new HashMap<>();
+    private boolean placed;
+
+    Filler(SavedForm kept) {
+      this.kept = kept;
+    }
+
+    RefilledForm fill(String page) {
+      String filled = FORM.matcher(page).replaceAll(m -> Matcher.quoteReplacement(form(m)));
+      Map<String, List<String>> rest = new LinkedHashMap<>(kept.fields());
+      rest.keySet().removeAll(names);
+      return new RefilledForm(filled, placed, FormInputRestorer.freeTexts(rest));
+    }
+
+    private String form(MatchResult form) {
+      if (!postsTo(kept.address(), attributes(form.group(1)))) {
+        return form.group();
+      }
+      placed = true;
+      String fields =
+          FIELD.matcher(form.group(2)).replaceAll(m -> Matcher.quoteReplacement(field(m)));
+      return "<form"
+          + with(attributes(form.group(1)), "action", kept.address() + "?kept=" + kept.id())
+          + ">"
+          + fields
+          + "</form>";
+    }
+
+    private String field(MatchResult field) {
+      if (field.group(1) != null) {
+        return input(field.group(), attributes(field.group(1)));
+      }
+      return field.group(2) != null
+          ? textarea(field.group(), field.group(2))
+          : select(field.group(), field.group(4), field.group(5));
+    }
+
+    private String input(String tag, Map<String, String> attributes) {
+      String name = attributes.getOrDefault("name", "");
+      String type = attributes.getOrDefault("type", "text");
+      if ((SKIPPED_INPUT_TYPES.contains(type) && !RESTORED_HIDDEN_FIELDS.contains(name))
+          || (!kept.fields().containsKey(name) && !"checkbox".equals(type))) {
+        return tag;
+      }
+      names.add(name);
+      return "<input"
+          + (TICKED.contains(type)
+              ? ticked(
+                  attributes,
+                  "checked",
+                  savedValues(name).contains(attributes.getOrDefault("value", "on")))
+              : with(attributes, "value", next(name)))
+          + ">";
+    }
+
+    private String textarea(String whole, String attributes) {
+      String name = attributes(attributes).getOrDefault("name", "");
+      if (!kept.fields().containsKey(name)) {
+        return whole;
+      }
+      names.add(name);
+      return "<textarea"
+          + attributes
+          + ">\n"
+          + HtmlEscapingHandler.escape(next(name))
+          + "</textarea>";
+    }
+
+    private String select(String whole, String attributes, String options) {
+      String name = attributes(attributes).getOrDefault("name", "");
+      if (!kept.fields().containsKey(name)) {
+        return whole;
+      }
+      names.add(name);
+      String chosen =
+          OPTION
+              .matcher(options)
+              .replaceAll(
+                  m -> {
+                    Map<String, String> has = attributes(m.group(1));
+                    boolean picked = savedValues(name).contains(has.getOrDefault("value", ""));
+                    return Matcher.quoteReplacement(
+                        "<option" + ticked(has, "selected", picked) + ">");
+                  });
+      return "<select" + attributes + ">" + chosen + "</select>";
+    }
+
+    private List<String> savedValues(String name) {
+      return kept.fields().getOrDefault(name, List.of());
+    }
+
+    /** Returns the next saved value for the name, so that repeated fields are filled in order. */
+    private String next(String name) {
+      int time = times.merge(name, 1, Integer::sum) - 1;
+      return time < savedValues(name).size() ? savedValues(name).get(time) : "";
+    }
+  }
+
+  private static Map<String, String> attributes(String written) {
+    Map<String, String> all = new LinkedHashMap<>();
+    Matcher each = ATTRIBUTE.matcher(written);
+    while (each.find()) {
+      String value = each.group(2);
+      all.put(each.group(1), value == null ? "" : unescaped(value));
+    }
+    return all;
+  }
+
+  private static String ticked(Map<String, String> has, String attribute, boolean on) {
+    has.remove(attribute);
+    return on ? with(has, attribute, "") : formatAttributes(has);
+  }
+
+  private static String with(Map<String, String> has, String attribute, String value) {
+    has.put(attribute, value);
+    return formatAttributes(has);
+  }
+
+  private static String formatAttributes(Map<String, String> has) {
+    StringBuilder out = new StringBuilder();
+    has.forEach(
+        (name, value) ->
+            out.append(' ')
+                .append(name)
+                .append("=\"")
+                .append(HtmlEscapingHandler.escape(value))
+                .append('"'));
+    return out.toString();
+  }
+
+  private static String unescaped(String text) {
+    return text.replace("&lt;", "<")
+        .replace("&gt;", ">")
+        .replace("&quot;", "\"")
+        .replace("&#39;", "'")
+        .replace("&amp;", "&");
+  }
+}

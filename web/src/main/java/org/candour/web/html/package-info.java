@@ -1,5 +1,0 @@
-/** HTML escaping for templates. */
-@NullMarked
-package org.candour.web.html;
-
-import org.jspecify.annotations.NullMarked;
