@@ -90,6 +90,7 @@ import org.candour.api.view.HashChainCheckResponse;
 import org.candour.api.view.JournalEntryResponse;
 import org.candour.api.view.MeetingRowResponse;
 import org.candour.api.webhooks.WebhooksResponse;
+import org.candour.application.command.SealedTypes;
 import org.candour.application.files.FileView;
 import org.candour.application.meetings.MemberAttendanceRow;
 import org.candour.application.minutes.MinutesView;
@@ -105,11 +106,11 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.ChangeKind;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.quorum.vote.Ballot;
@@ -425,7 +426,7 @@ class SchemaTest {
   }
 
   private static Set<String> events() {
-    return Arrays.stream(JournalEvent.class.getPermittedSubclasses())
+    return SealedTypes.leaves(JournalEvent.class)
         .map(WireCodes::of)
         .collect(Collectors.toCollection(TreeSet::new));
   }

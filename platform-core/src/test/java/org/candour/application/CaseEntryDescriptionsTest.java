@@ -23,13 +23,25 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.quorum.vote.Ballot;
@@ -119,65 +131,72 @@ class CaseEntryDescriptionsTest {
   private static List<JournalEvent> events() {
     Optional<Sitting> sitting = Optional.of(sitting());
     return List.of(
-        new JournalEvent.CaseOpened("NS-1"),
-        new JournalEvent.FactsRecorded(Map.of("died", new Value.YesNo(false))),
-        new JournalEvent.ReviewOpened(
+        new ReviewEvent.CaseOpened("NS-1"),
+        new ReviewEvent.FactsRecorded(Map.of("died", new Value.YesNo(false))),
+        new ReviewEvent.ReviewOpened(
             "r1", "rapid", "police", Map.of("summary", new Value.Text("A fall."))),
-        new JournalEvent.AgenciesNamed("r1", Set.of("police", "council")),
-        new JournalEvent.StepDone(
+        new AgencyEvent.AgenciesNamed("r1", Set.of("police", "council")),
+        new ProgressEvent.StepDone(
             "r1", "returns", Optional.of("police"), Optional.of("nothing-held"), Map.of()),
-        new JournalEvent.SittingPlanned(
+        new ProgressEvent.SittingPlanned(
             "r1", "what-next", "panel", "m1", "i1", new OnDate(DAY), Map.of()),
-        new JournalEvent.DayPlanned("r1", "what-next", new OnDate(DAY)),
-        new JournalEvent.Extended("r1", "returns", "NS-H-03", DAY, REASON),
-        new JournalEvent.DisagreementRaised("r1", "what-next", REASON, sitting),
-        new JournalEvent.DisagreementEscalated("r1", "what-next", 1, REASON, sitting),
-        new JournalEvent.DisagreementSettled(
+        new ProgressEvent.DayPlanned("r1", "what-next", new OnDate(DAY)),
+        new ProgressEvent.Extended("r1", "returns", "NS-H-03", DAY, REASON),
+        new DecisionEvent.DisagreementRaised("r1", "what-next", REASON, sitting),
+        new DecisionEvent.DisagreementEscalated("r1", "what-next", 1, REASON, sitting),
+        new DecisionEvent.DisagreementSettled(
             "r1", "what-next", "exercise", Map.of(), sitting, Optional.of(7L)),
-        new JournalEvent.DecisionMade(
+        new DecisionEvent.DecisionMade(
             "r1", "what-next", "exercise", Map.of(), sitting, Optional.empty()),
-        new JournalEvent.EndorsementGiven("r1", "scrutiny", "agree", Map.of()),
-        new JournalEvent.AttendanceCorrected("r1", "what-next", "panel", "m1", "i1", sitting()),
-        new JournalEvent.Corrected(
+        new DecisionEvent.EndorsementGiven("r1", "scrutiny", "agree", Map.of()),
+        new DecisionEvent.AttendanceCorrected("r1", "what-next", "panel", "m1", "i1", sitting()),
+        new CorrectionEvent.Corrected(
             2, "died", Map.of("died", new Value.YesNo(true), "why", new Value.Text("Misread."))),
-        new JournalEvent.Corrected(
+        new CorrectionEvent.Corrected(
             3, "happened", Map.of("happened", new Value.Moment(new OnDate(DAY)))),
-        new JournalEvent.Corrected(4, "withdrawn", Map.of("withdrawn", new Value.YesNo(true))),
-        new JournalEvent.ValuesErased(
-            List.of(new JournalEvent.Erasure(3, "summary", "v1")), REASON),
-        new JournalEvent.ScrutinyNoted(JournalEvent.ScrutinyNoted.Note.CHALLENGE, TEXT),
-        new JournalEvent.ChallengeAnswered(19, TEXT),
-        new JournalEvent.ConflictDeclared(MO, REASON),
-        new JournalEvent.ConflictEnded(MO, REASON),
-        new JournalEvent.DeclarationsMade(MO, Set.of()),
-        new JournalEvent.AccessAsked(MO, REASON),
-        new JournalEvent.AccessGiven(MO, DAY, REASON),
-        new JournalEvent.AccessRefused(MO, REASON),
-        new JournalEvent.AccessEnded(new PersonId("ash"), REASON),
-        new JournalEvent.Agreed(
-            "r1", "scrutiny", JournalEvent.Agreed.Act.ENDORSE, "agree", Optional.empty(), Map.of()),
-        new JournalEvent.Agreed(
-            "r1", "returns", JournalEvent.Agreed.Act.EXTEND, "NS-H-03", Optional.of(DAY), REASON),
-        new JournalEvent.RecordAnswered(12, JournalEvent.RecordAnswered.Answer.NOT_THERE, Map.of()),
-        new JournalEvent.SittingCalledOff("r1", "what-next", "panel", "m1", "i1"),
-        new JournalEvent.CaseSetAside(Optional.of("NS-2"), REASON),
-        new JournalEvent.TakesPart("police", MO, true),
-        new JournalEvent.TakesPartNoLonger("police", MO),
-        new JournalEvent.GoesByVersion(2, Set.of("r1")),
-        new JournalEvent.AnswerAgreed(
-            MO, JournalEvent.AnswerAgreed.Reply.GIVE, Optional.of(DAY), REASON),
-        new JournalEvent.FileAttached(
+        new CorrectionEvent.Corrected(4, "withdrawn", Map.of("withdrawn", new Value.YesNo(true))),
+        new ErasureEvent.ValuesErased(
+            List.of(new ErasureEvent.Erasure(3, "summary", "v1")), REASON),
+        new ScrutinyEvent.ScrutinyNoted(ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, TEXT),
+        new ScrutinyEvent.ChallengeAnswered(19, TEXT),
+        new AccessEvent.ConflictDeclared(MO, REASON),
+        new AccessEvent.ConflictEnded(MO, REASON),
+        new AccessEvent.DeclarationsMade(MO, Set.of()),
+        new AccessEvent.AccessAsked(MO, REASON),
+        new AccessEvent.AccessGiven(MO, DAY, REASON),
+        new AccessEvent.AccessRefused(MO, REASON),
+        new AccessEvent.AccessEnded(new PersonId("ash"), REASON),
+        new DecisionEvent.Agreed(
+            "r1",
+            "scrutiny",
+            DecisionEvent.Agreed.Act.ENDORSE,
+            "agree",
+            Optional.empty(),
+            Map.of()),
+        new DecisionEvent.Agreed(
+            "r1", "returns", DecisionEvent.Agreed.Act.EXTEND, "NS-H-03", Optional.of(DAY), REASON),
+        new CorrectionEvent.RecordAnswered(
+            12, CorrectionEvent.RecordAnswered.Answer.NOT_THERE, Map.of()),
+        new ProgressEvent.SittingCalledOff("r1", "what-next", "panel", "m1", "i1"),
+        new ReviewEvent.CaseSetAside(Optional.of("NS-2"), REASON),
+        new AccessEvent.TakesPart("police", MO, true),
+        new AccessEvent.TakesPartNoLonger("police", MO),
+        new CaseMigrationEvent.GoesByVersion(2, Set.of("r1")),
+        new AccessEvent.AnswerAgreed(
+            MO, AccessEvent.AnswerAgreed.Reply.GIVE, Optional.of(DAY), REASON),
+        new FileEvent.FileAttached(
             Optional.of("r1"),
             Optional.of("returns"),
             Optional.of("police"),
             new AttachedFile("f1", "application/pdf", 312, "00ff", Optional.of(4L)),
             Map.of(AttachedFile.NAME, new Value.Text("Notes.pdf"))),
-        new JournalEvent.AgenciesAsked(
+        new AgencyEvent.AgenciesAsked(
             "r1", "returns", Set.of("police"), Optional.empty(), true, Map.of()),
-        new JournalEvent.AgenciesAsked(
+        new AgencyEvent.AgenciesAsked(
             "r1", "returns", Set.of("police"), Optional.of(DAY), false, REASON),
-        new JournalEvent.Recommended("recommendation-1", "r1", Optional.of("what-next"), Map.of()),
-        new JournalEvent.ActionAgreed(
+        new ActionPlanEvent.Recommended(
+            "recommendation-1", "r1", Optional.of("what-next"), Map.of()),
+        new ActionPlanEvent.ActionAgreed(
             "action-1",
             "r1",
             Optional.empty(),
@@ -186,16 +205,16 @@ class CaseEntryDescriptionsTest {
             Optional.of(MO),
             DAY,
             Map.of()),
-        new JournalEvent.ActionReported(
-            "action-1", JournalEvent.ActionReported.Progress.DONE, Map.of()),
-        new JournalEvent.ActionChanged("action-1", "council", Optional.empty(), DAY, REASON),
-        new JournalEvent.ActionAnswered("action-1", true, Map.of()),
-        new JournalEvent.ActionsReminded(Set.of("action-10", "action-2")),
-        new JournalEvent.NoticeSent("r1", "returns", Set.of(MO)),
-        JournalEvent.StepDone.byMail("r1", "returns", 46),
-        new JournalEvent.HoldPlaced(Optional.empty(), Optional.empty(), REASON),
-        new JournalEvent.HoldLifted(Optional.empty(), Optional.empty(), REASON),
-        new JournalEvent.RetentionEnded(Optional.empty(), Optional.empty()));
+        new ActionPlanEvent.ActionReported(
+            "action-1", ActionPlanEvent.ActionReported.Progress.DONE, Map.of()),
+        new ActionPlanEvent.ActionChanged("action-1", "council", Optional.empty(), DAY, REASON),
+        new ActionPlanEvent.ActionAnswered("action-1", true, Map.of()),
+        new ActionPlanEvent.ActionsReminded(Set.of("action-10", "action-2")),
+        new ProgressEvent.NoticeSent("r1", "returns", Set.of(MO)),
+        ProgressEvent.StepDone.byMail("r1", "returns", 46),
+        new RetentionEvent.HoldPlaced(Optional.empty(), Optional.empty(), REASON),
+        new RetentionEvent.HoldLifted(Optional.empty(), Optional.empty(), REASON),
+        new RetentionEvent.RetentionEnded(Optional.empty(), Optional.empty()));
   }
 
   private static Sitting sitting() {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("Stored data")
 class StoredEntriesTest {
   static final String CHANGED =
-      "This is on record. What is renamed in Java keeps its stored name in StoredNames; a constant"
+      "This is on record. What is renamed in Java keeps its stored name in @Stored; a constant"
           + " keeps its name.";
 
   static Stream<String> entries() {

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.SealedTypes;
 import org.candour.application.command.StoredNames;
 import org.candour.application.journal.JournalFormat;
 import org.candour.domain.journal.EntryBasis;
@@ -54,7 +54,7 @@ class StoredRequestsTest {
   private static Command command(String sent) {
     String operation = sent.substring(0, sent.indexOf(' '));
     Class<?> type =
-        types(Command.class)
+        SealedTypes.leaves(Command.class)
             .filter(otherType -> StoredNames.of(otherType).equals(operation))
             .findFirst()
             .orElseThrow(() -> new AssertionError("No command is stored as " + operation + "."));
@@ -67,11 +67,5 @@ class StoredRequestsTest {
 
   private static JsonNode parts(String sent) throws JsonProcessingException {
     return JournalFormat.JSON.readTree(sent.substring(sent.indexOf(' ')));
-  }
-
-  private static Stream<Class<?>> types(Class<?> family) {
-    return family.isSealed()
-        ? Arrays.stream(family.getPermittedSubclasses()).flatMap(StoredRequestsTest::types)
-        : Stream.of(family);
   }
 }

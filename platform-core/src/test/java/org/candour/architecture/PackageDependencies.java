@@ -12,6 +12,7 @@ final class PackageDependencies {
   /** The packages that may depend only on the JDK and each other. */
   static final List<String> PURE =
       List.of(
+          "domain.storage",
           "domain.rule",
           "domain.tenancy",
           "domain.time",
@@ -47,9 +48,10 @@ final class PackageDependencies {
   private static Map<String, Set<String>> dependencies() {
     Map<String, Set<String>> rooms = new LinkedHashMap<>();
     rooms.put("domain.rule", Set.of());
-    rooms.put("domain.tenancy", Set.of());
+    rooms.put("domain.storage", Set.of());
+    rooms.put("domain.tenancy", Set.of("domain.storage"));
     rooms.put("domain.time", Set.of("domain.rule"));
-    rooms.put("domain.criteria", Set.of("domain.time"));
+    rooms.put("domain.criteria", Set.of("domain.time", "domain.storage"));
     rooms.put("domain.body", Set.of("domain.criteria", "domain.tenancy"));
     rooms.put("domain.quorum", Set.of("domain.body"));
     rooms.put("domain.form", Set.of("domain.criteria"));

@@ -18,8 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.StepStatus;
@@ -52,8 +54,8 @@ class ActOrReportTest {
 
     @Test
     void is_refused_with_every_reason_at_once() {
-      JournalEvent.DecisionMade decision =
-          new JournalEvent.DecisionMade(
+      DecisionEvent.DecisionMade decision =
+          new DecisionEvent.DecisionMade(
               "r1",
               "what-next",
               "adjourn",
@@ -497,7 +499,7 @@ class ActOrReportTest {
                   .by(PeopleFixtures.OFFICER)
                   .isRefusedToReport(
                       on("Wed 31 Dec 2025"),
-                      new JournalEvent.CaseOpened("NS-1"),
+                      new ReviewEvent.CaseOpened("NS-1"),
                       fact("died", no()))));
     }
   }

@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
+import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.ActionAgreed;
-import org.candour.domain.journal.JournalEvent.ActionAnswered;
-import org.candour.domain.journal.JournalEvent.ActionChanged;
-import org.candour.domain.journal.JournalEvent.ActionReported;
-import org.candour.domain.journal.JournalEvent.ActionReported.Progress;
-import org.candour.domain.journal.JournalEvent.Recommended;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
@@ -136,7 +137,7 @@ class ActionsTest {
 
   @Test
   void gets_reminders_while_it_is_open() {
-    JournalEvent reminds = new JournalEvent.ActionsReminded(java.util.Set.of("action-1"));
+    JournalEvent reminds = new ActionPlanEvent.ActionsReminded(java.util.Set.of("action-1"));
     agreed.by(PeopleFixtures.MANAGER).does(reminds);
     assertEquals(
         List.of("Nobody owes anything in one of these actions."),

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Agreed;
-import org.candour.domain.journal.JournalEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -101,7 +102,7 @@ class AgreedByMembersTest {
         agreed
             .by(PeopleFixtures.MANAGER)
             .does(
-                new JournalEvent.Corrected(
+                new CorrectionEvent.Corrected(
                     decision, "reasons", Map.of("reasons", new Value.Text("It was not."))));
 
     assertEquals(

@@ -14,7 +14,9 @@ import java.util.Optional;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.rule.Rule;
@@ -57,12 +59,12 @@ class AnswersAreFactsTest {
   }
 
   private static JournalEvent viewed(Value died) {
-    return new JournalEvent.StepDone(
+    return new ProgressEvent.StepDone(
         "r1", "view", Optional.empty(), Optional.empty(), Map.of("died", died));
   }
 
   private static JournalEvent decides(String option, Map<String, Value> answers) {
-    return new JournalEvent.DecisionMade(
+    return new DecisionEvent.DecisionMade(
         "r1", "kind", option, answers, Optional.empty(), Optional.empty());
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
@@ -51,7 +52,7 @@ class BeforeAnotherEventTest {
   }
 
   private static JournalEvent planned(String day) {
-    return new JournalEvent.DayPlanned("r1", "publish", on(day));
+    return new ProgressEvent.DayPlanned("r1", "publish", on(day));
   }
 
   @Nested
@@ -240,7 +241,7 @@ class BeforeAnotherEventTest {
     }
 
     private JournalEvent meets(String meeting, String day) {
-      return new JournalEvent.SittingPlanned(
+      return new ProgressEvent.SittingPlanned(
           "r1", "what-next", "panel", meeting, "i1", on(day), Map.of());
     }
 

@@ -13,13 +13,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AccessEvent.AccessAsked;
+import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.DeclarationsMade;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.AccessAsked;
-import org.candour.domain.journal.JournalEvent.AccessGiven;
-import org.candour.domain.journal.JournalEvent.DeclarationsMade;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Owner;
@@ -124,7 +126,7 @@ class BeforePapersAreShownTest {
     private static JournalEvent referral(VisibleCase visible) {
       return visible.journal().stream()
           .map(JournalEntry::what)
-          .filter(JournalEvent.ReviewOpened.class::isInstance)
+          .filter(ReviewEvent.ReviewOpened.class::isInstance)
           .findFirst()
           .orElseThrow();
     }
@@ -220,10 +222,10 @@ class BeforePapersAreShownTest {
           List.of(Optional.empty(), Optional.of("return"), Optional.empty()),
           seen(story, PeopleFixtures.OFFICER).journal().stream()
               .map(JournalEntry::what)
-              .filter(JournalEvent.StepDone.class::isInstance)
-              .map(JournalEvent.StepDone.class::cast)
+              .filter(ProgressEvent.StepDone.class::isInstance)
+              .map(ProgressEvent.StepDone.class::cast)
               .filter(done -> done.agency().isPresent())
-              .map(JournalEvent.StepDone::answer)
+              .map(ProgressEvent.StepDone::answer)
               .toList());
     }
 
@@ -235,7 +237,7 @@ class BeforePapersAreShownTest {
           caseFile.journal().stream()
               .map(
                   e ->
-                      e.what() instanceof JournalEvent.ReviewOpened
+                      e.what() instanceof ReviewEvent.ReviewOpened
                           ? new JournalEntry(e.subject(), e.place(), e.stamp(), e.what(), verdict)
                           : e)
               .toList();
@@ -260,7 +262,7 @@ class BeforePapersAreShownTest {
       assertEquals(1, now.findings().size());
       VisibleCase clerk = Engine.visibleTo(caseFile, now, PeopleFixtures.CLERK);
       assertThat(clerk.journal())
-          .noneMatch(entry -> entry.what() instanceof JournalEvent.ReviewOpened);
+          .noneMatch(entry -> entry.what() instanceof ReviewEvent.ReviewOpened);
       assertEquals(List.of(), clerk.assessment().findings());
       for (PersonId person : List.of(PeopleFixtures.MANAGER, PeopleFixtures.OFFICER)) {
         VisibleCase visible = Engine.visibleTo(caseFile, now, person);
@@ -281,7 +283,7 @@ class BeforePapersAreShownTest {
               new EntryFlag(EntryFlag.Kind.LATE, Optional.of("NS-H-01"), "Done after it was due."));
       List<EntryFlag> seen =
           Engine.visibleTo(caseFile, story.assessment(), PeopleFixtures.CLERK).journal().stream()
-              .filter(e -> e.what() instanceof JournalEvent.ReviewOpened)
+              .filter(e -> e.what() instanceof ReviewEvent.ReviewOpened)
               .flatMap(e -> e.verdict().marks().stream())
               .toList();
       assertEquals(
@@ -330,7 +332,7 @@ class BeforePapersAreShownTest {
               .does(
                   CaseScenario.corrects(
                       story.caseFile().journal().stream()
-                          .filter(e -> e.what() instanceof JournalEvent.ReviewOpened)
+                          .filter(e -> e.what() instanceof ReviewEvent.ReviewOpened)
                           .findFirst()
                           .orElseThrow()
                           .place(),

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -47,7 +48,7 @@ class BlackoutDayRulesTest {
           false);
 
   private static JournalEvent planned(String day) {
-    return new JournalEvent.DayPlanned("r1", "visit", on(day));
+    return new ProgressEvent.DayPlanned("r1", "visit", on(day));
   }
 
   @Test

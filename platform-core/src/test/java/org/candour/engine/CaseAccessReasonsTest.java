@@ -14,13 +14,17 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent.AccessAsked;
+import org.candour.domain.journal.AccessEvent.AccessEnded;
+import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.AccessRefused;
+import org.candour.domain.journal.AccessEvent.ConflictDeclared;
+import org.candour.domain.journal.AccessEvent.ConflictEnded;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.AccessAsked;
-import org.candour.domain.journal.JournalEvent.AccessEnded;
-import org.candour.domain.journal.JournalEvent.AccessGiven;
-import org.candour.domain.journal.JournalEvent.AccessRefused;
-import org.candour.domain.journal.JournalEvent.ConflictDeclared;
-import org.candour.domain.journal.JournalEvent.ConflictEnded;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -76,7 +80,7 @@ class CaseAccessReasonsTest {
   }
 
   private static JournalEvent planned() {
-    return new JournalEvent.SittingPlanned(
+    return new ProgressEvent.SittingPlanned(
         "r1", "what-next", "panel", "m1", "i1", TestDates.at("Wed 11 Mar 2026 14:00"), Map.of());
   }
 
@@ -167,7 +171,7 @@ class CaseAccessReasonsTest {
               .by(PeopleFixtures.MANAGER)
               .does(CaseScenario.done("request"))
               .by(PeopleFixtures.MANAGER)
-              .does(new JournalEvent.AgenciesNamed("r1", Set.of("police")))
+              .does(new AgencyEvent.AgenciesNamed("r1", Set.of("police")))
               .by(PeopleFixtures.OFFICER)
               .does(CaseScenario.returns("police"));
       CaseScenario raised = asked.on("Wed 11 Mar 2026 14:00");
@@ -179,7 +183,7 @@ class CaseAccessReasonsTest {
     }
 
     private static JournalEvent disagree() {
-      return new JournalEvent.DisagreementRaised(
+      return new DecisionEvent.DisagreementRaised(
           "r1", "what-next", because("They differ."), Optional.of(CaseScenario.fullPanel()));
     }
 
@@ -438,7 +442,7 @@ class CaseAccessReasonsTest {
 
     @Test
     void a_person_is_invited_to_one_item_and_only_once() {
-      JournalEvent.Invited invited = new JournalEvent.Invited("m1", "baby", PeopleFixtures.HEAD);
+      AgendaEvent.Invited invited = new AgendaEvent.Invited("m1", "baby", PeopleFixtures.HEAD);
       MeetingScenario sessions =
           MeetingScenario.ofThePanel().by(PeopleFixtures.MANAGER).records(invited);
       assertEquals(List.of(PeopleFixtures.HEAD), sessions.item("baby").invited());
@@ -447,7 +451,7 @@ class CaseAccessReasonsTest {
       MeetingScenario ended =
           sessions
               .by(PeopleFixtures.MANAGER)
-              .records(new JournalEvent.InvitationEnded("m1", "baby", PeopleFixtures.HEAD));
+              .records(new AgendaEvent.InvitationEnded("m1", "baby", PeopleFixtures.HEAD));
       assertEquals(List.of(), ended.item("baby").invited());
     }
   }

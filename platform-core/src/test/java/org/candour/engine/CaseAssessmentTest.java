@@ -26,7 +26,7 @@ import java.util.Set;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
@@ -228,7 +228,7 @@ class CaseAssessmentTest {
           CaseScenario.referred()
               .returned()
               .by(PeopleFixtures.MANAGER)
-              .does(new JournalEvent.AgenciesNamed("r1", Set.of("schools")));
+              .does(new AgencyEvent.AgenciesNamed("r1", Set.of("schools")));
 
       assertEquals(OPEN, story.step("returns").state());
       assertEquals("Northshire Schools", story.due("returns", "NS-H-03").owesName());

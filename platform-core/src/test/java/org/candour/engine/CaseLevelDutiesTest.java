@@ -13,8 +13,12 @@ import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
@@ -61,7 +65,7 @@ class CaseLevelDutiesTest {
   }
 
   private static JournalEvent done(String duty) {
-    return new JournalEvent.StepDone(
+    return new ProgressEvent.StepDone(
         ReviewType.OF_CASE, duty, Optional.empty(), Optional.empty(), Map.of());
   }
 
@@ -77,7 +81,7 @@ class CaseLevelDutiesTest {
     return story
         .on(on)
         .by(PeopleFixtures.DIRECTOR)
-        .does(new JournalEvent.ReviewOpened("r2", "forum-review", "council", Map.of()));
+        .does(new ReviewEvent.ReviewOpened("r2", "forum-review", "council", Map.of()));
   }
 
   @Nested
@@ -129,7 +133,7 @@ class CaseLevelDutiesTest {
               .does(
                   CaseScenario.corrects(
                       3,
-                      JournalEvent.Corrected.HAPPENED,
+                      CorrectionEvent.Corrected.HAPPENED,
                       new Value.Moment(at("Sat 28 Feb 2026 9:00"))));
       assertEquals(Optional.of(day("Tue 3 Mar 2026")), due(late.assessment(), "told").day());
     }
@@ -156,7 +160,7 @@ class CaseLevelDutiesTest {
           referred
               .by(PeopleFixtures.MANAGER)
               .does(
-                  new JournalEvent.DayPlanned(
+                  new ProgressEvent.DayPlanned(
                       ReviewType.OF_CASE, "told", new OnDate(day("Tue 3 Mar 2026"))));
       assertEquals(
           Optional.of(new OnDate(day("Tue 3 Mar 2026"))),
@@ -174,7 +178,7 @@ class CaseLevelDutiesTest {
                       .isRefused(
                           CaseScenario.corrects(
                               3,
-                              JournalEvent.Corrected.HAPPENED,
+                              CorrectionEvent.Corrected.HAPPENED,
                               new Value.Moment(at("Wed 4 Mar 2026 9:00")))))
               .get(0)
               .startsWith("The referral cannot be after “Council told”"));
@@ -233,7 +237,7 @@ class CaseLevelDutiesTest {
               referred
                   .by(PeopleFixtures.MANAGER)
                   .isRefused(
-                      new JournalEvent.AgenciesNamed(ReviewType.OF_CASE, Set.of("council")))));
+                      new AgencyEvent.AgenciesNamed(ReviewType.OF_CASE, Set.of("council")))));
     }
 
     @Test

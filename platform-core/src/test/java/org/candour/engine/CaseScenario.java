@@ -19,12 +19,18 @@ import org.candour.domain.body.SeatResolver;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
@@ -85,13 +91,13 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
     return story
         .by(PeopleFixtures.OFFICER)
         .does(
-            new JournalEvent.CaseOpened("NS-1"),
-            new JournalEvent.FactsRecorded(facts),
+            new ReviewEvent.CaseOpened("NS-1"),
+            new ReviewEvent.FactsRecorded(facts),
             opened("rapid", "police"));
   }
 
-  static JournalEvent.ReviewOpened opened(String type, String agency) {
-    return new JournalEvent.ReviewOpened(
+  static ReviewEvent.ReviewOpened opened(String type, String agency) {
+    return new ReviewEvent.ReviewOpened(
         "r1", type, agency, Map.of("summary", new Value.Text("A fall down the stairs.")));
   }
 
@@ -104,7 +110,7 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
         .by(PeopleFixtures.MANAGER)
         .does(done("request"))
         .by(PeopleFixtures.MANAGER)
-        .does(new JournalEvent.AgenciesNamed("r1", Set.of("council", "police", "icb")));
+        .does(new AgencyEvent.AgenciesNamed("r1", Set.of("council", "police", "icb")));
   }
 
   public CaseScenario returned() {
@@ -252,15 +258,15 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
   }
 
   static JournalEvent fact(String id, Value value) {
-    return new JournalEvent.FactsRecorded(Map.of(id, value));
+    return new ReviewEvent.FactsRecorded(Map.of(id, value));
   }
 
   public static JournalEvent done(String step) {
-    return new JournalEvent.StepDone("r1", step, Optional.empty(), Optional.empty(), Map.of());
+    return new ProgressEvent.StepDone("r1", step, Optional.empty(), Optional.empty(), Map.of());
   }
 
   public static JournalEvent notified(Value checked) {
-    return new JournalEvent.StepDone(
+    return new ProgressEvent.StepDone(
         "r1", "notice", Optional.empty(), Optional.empty(), Map.of("checked", checked));
   }
 
@@ -269,17 +275,17 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
   }
 
   static JournalEvent returns(String agency, String answer) {
-    return new JournalEvent.StepDone(
+    return new ProgressEvent.StepDone(
         "r1", "returns", Optional.of(agency), Optional.of(answer), Map.of());
   }
 
-  public static JournalEvent.DecisionMade decides(String option, Sitting sitting) {
+  public static DecisionEvent.DecisionMade decides(String option, Sitting sitting) {
     return decides(option, Optional.of(sitting), Optional.empty());
   }
 
-  static JournalEvent.DecisionMade decides(
+  static DecisionEvent.DecisionMade decides(
       String option, Optional<Sitting> sitting, Optional<Long> adopts) {
-    return new JournalEvent.DecisionMade(
+    return new DecisionEvent.DecisionMade(
         "r1",
         "what-next",
         option,
@@ -289,11 +295,11 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
   }
 
   public static JournalEvent answers(String endorsement, String outcome) {
-    return new JournalEvent.EndorsementGiven("r1", endorsement, outcome, Map.of());
+    return new DecisionEvent.EndorsementGiven("r1", endorsement, outcome, Map.of());
   }
 
   static JournalEvent disagree() {
-    return new JournalEvent.DisagreementRaised(
+    return new DecisionEvent.DisagreementRaised(
         "r1",
         "what-next",
         Map.of("reason", new Value.Text("They see it differently.")),
@@ -304,8 +310,8 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
     return settles(option, Optional.empty());
   }
 
-  static JournalEvent.DisagreementSettled settles(String option, Optional<Sitting> sitting) {
-    return new JournalEvent.DisagreementSettled(
+  static DecisionEvent.DisagreementSettled settles(String option, Optional<Sitting> sitting) {
+    return new DecisionEvent.DisagreementSettled(
         "r1",
         "what-next",
         option,
@@ -315,13 +321,13 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
   }
 
   static JournalEvent extended(String step, String rule, String until) {
-    return new JournalEvent.Extended(
+    return new ProgressEvent.Extended(
         "r1", step, rule, TestDates.day(until), Map.of("reason", new Value.Text("A funeral.")));
   }
 
   /** Attaches a file to a step of the first review. */
   public static JournalEvent attaches(String step, Optional<String> agency) {
-    return new JournalEvent.FileAttached(
+    return new FileEvent.FileAttached(
         Optional.of("r1"),
         Optional.of(step),
         agency,
@@ -330,11 +336,11 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
   }
 
   public static JournalEvent corrects(long place, String field, Value value) {
-    return new JournalEvent.Corrected(place, field, Map.of(field, value));
+    return new CorrectionEvent.Corrected(place, field, Map.of(field, value));
   }
 
   public static JournalEvent withdraws(long place) {
-    return new JournalEvent.Corrected(place, JournalEvent.Corrected.WITHDRAWN, Map.of());
+    return new CorrectionEvent.Corrected(place, CorrectionEvent.Corrected.WITHDRAWN, Map.of());
   }
 
   // --- meetings ---

@@ -23,8 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
@@ -105,7 +109,7 @@ class CorrectionTest {
     @Test
     void replaces_one_value_at_a_time() {
       JournalEvent two =
-          new JournalEvent.Corrected(FACTS, "abuse", Map.of("abuse", no(), "died", yes()));
+          new CorrectionEvent.Corrected(FACTS, "abuse", Map.of("abuse", no(), "died", yes()));
 
       List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(two);
       assertEquals(
@@ -122,7 +126,7 @@ class CorrectionTest {
           CaseScenario.messages(
               story
                   .by(PeopleFixtures.MANAGER)
-                  .isRefused(new JournalEvent.Corrected(FACTS, "abuse", Map.of()))));
+                  .isRefused(new CorrectionEvent.Corrected(FACTS, "abuse", Map.of()))));
     }
 
     @Test
@@ -145,24 +149,25 @@ class CorrectionTest {
         story
             .by(PeopleFixtures.SCRUTINEER)
             .does(
-                new JournalEvent.ScrutinyNoted(
-                    JournalEvent.ScrutinyNoted.Note.CHALLENGE,
+                new ScrutinyEvent.ScrutinyNoted(
+                    ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
                     Map.of(
-                        JournalEvent.ScrutinyNoted.TEXT, new Value.Text("Why was nobody asked?"))));
+                        ScrutinyEvent.ScrutinyNoted.TEXT,
+                        new Value.Text("Why was nobody asked?"))));
     private static final Map<String, Value> ANSWER =
-        Map.of(JournalEvent.ScrutinyNoted.TEXT, new Value.Text("They are asked now."));
+        Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("They are asked now."));
 
     private final long note = noted.caseFile().journal().size();
 
     @Test
     void is_not_for_those_who_are_scrutinised() {
       for (String field :
-          List.of(JournalEvent.Corrected.WITHDRAWN, JournalEvent.Corrected.HAPPENED)) {
+          List.of(CorrectionEvent.Corrected.WITHDRAWN, CorrectionEvent.Corrected.HAPPENED)) {
         List<Reason> refused =
             noted
                 .by(PeopleFixtures.MANAGER)
                 .isRefused(
-                    field.equals(JournalEvent.Corrected.WITHDRAWN)
+                    field.equals(CorrectionEvent.Corrected.WITHDRAWN)
                         ? withdraws(note)
                         : corrects(note, field, moment("Fri 27 Feb 2026")));
         assertEquals(
@@ -176,14 +181,14 @@ class CorrectionTest {
     @Test
     void cannot_erase_it_before_it_is_answered() {
       JournalEvent erased =
-          new JournalEvent.ValuesErased(
-              List.of(new JournalEvent.Erasure(note, JournalEvent.ScrutinyNoted.TEXT, "v1")),
+          new ErasureEvent.ValuesErased(
+              List.of(new ErasureEvent.Erasure(note, ScrutinyEvent.ScrutinyNoted.TEXT, "v1")),
               Map.of("reason", new Value.Text("Tidy.")));
       String open = "This challenge of the scrutineer has not been answered.";
       assertTrue(
           CaseScenario.messages(noted.by(PeopleFixtures.MANAGER).isRefused(erased)).contains(open));
       CaseScenario answered =
-          noted.by(PeopleFixtures.MANAGER).does(new JournalEvent.ChallengeAnswered(note, ANSWER));
+          noted.by(PeopleFixtures.MANAGER).does(new ScrutinyEvent.ChallengeAnswered(note, ANSWER));
       assertFalse(
           CaseScenario.messages(answered.by(PeopleFixtures.MANAGER).isRefused(erased))
               .contains(open));
@@ -204,7 +209,8 @@ class CorrectionTest {
       CaseScenario corrected =
           story
               .by(PeopleFixtures.MANAGER)
-              .does(corrects(REVIEW, JournalEvent.Corrected.HAPPENED, moment("Fri 27 Feb 2026")));
+              .does(
+                  corrects(REVIEW, CorrectionEvent.Corrected.HAPPENED, moment("Fri 27 Feb 2026")));
 
       assertEquals(Optional.of(day("Thu 12 Mar 2026")), corrected.due("returns", "NS-H-03").day());
       assertEquals(
@@ -220,7 +226,7 @@ class CorrectionTest {
               .does(notified(yes()));
       CaseScenario corrected =
           late.by(PeopleFixtures.MANAGER)
-              .does(corrects(4, JournalEvent.Corrected.HAPPENED, moment("Fri 6 Mar 2026")));
+              .does(corrects(4, CorrectionEvent.Corrected.HAPPENED, moment("Fri 6 Mar 2026")));
 
       assertEquals(StepDeadline.State.MET_LATE, late.due("notice", "NS-H-01").state());
       assertEquals(StepDeadline.State.MET, corrected.due("notice", "NS-H-01").state());
@@ -236,7 +242,7 @@ class CorrectionTest {
                   .by(PeopleFixtures.MANAGER)
                   .isRefused(
                       corrects(
-                          REVIEW, JournalEvent.Corrected.HAPPENED, moment("Wed 4 Mar 2026")))));
+                          REVIEW, CorrectionEvent.Corrected.HAPPENED, moment("Wed 4 Mar 2026")))));
     }
 
     @Test
@@ -247,7 +253,7 @@ class CorrectionTest {
               story
                   .by(PeopleFixtures.MANAGER)
                   .isRefused(
-                      corrects(REVIEW, JournalEvent.Corrected.HAPPENED, new Value.NotKnown()))));
+                      corrects(REVIEW, CorrectionEvent.Corrected.HAPPENED, new Value.NotKnown()))));
     }
   }
 
@@ -489,7 +495,7 @@ class CorrectionTest {
     private final CaseScenario decided = CaseScenario.referred().decided("review");
 
     private static JournalEvent attendance(Sitting really) {
-      return new JournalEvent.AttendanceCorrected("r1", "what-next", "panel", "m1", "i1", really);
+      return new DecisionEvent.AttendanceCorrected("r1", "what-next", "panel", "m1", "i1", really);
     }
 
     private static Sitting without(Sitting sitting) {
@@ -530,7 +536,7 @@ class CorrectionTest {
     @Test
     void of_another_meeting_changes_nothing_here() {
       JournalEvent elsewhere =
-          new JournalEvent.AttendanceCorrected(
+          new DecisionEvent.AttendanceCorrected(
               "r1", "what-next", "panel", "m2", "i1", panel(PeopleFixtures.DIRECTOR));
 
       assertEquals(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.Sitting;
@@ -139,7 +140,7 @@ class DisagreementTest {
     @Test
     void not_if_the_framework_has_no_escalation_path() {
       JournalEvent onMethod =
-          new JournalEvent.DisagreementRaised("r1", "method", Map.of(), Optional.empty());
+          new DecisionEvent.DisagreementRaised("r1", "method", Map.of(), Optional.empty());
 
       assertEquals(
           List.of(
@@ -216,7 +217,7 @@ class DisagreementTest {
     @Test
     void with_every_reason_at_once_when_it_is_refused() {
       JournalEvent bare =
-          new JournalEvent.DisagreementSettled(
+          new DecisionEvent.DisagreementSettled(
               "r1", "what-next", "exercise", Map.of(), Optional.empty(), Optional.empty());
 
       assertEquals(

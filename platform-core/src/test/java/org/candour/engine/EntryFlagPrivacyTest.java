@@ -16,6 +16,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.junit.jupiter.api.DisplayName;
@@ -80,7 +81,7 @@ class EntryFlagPrivacyTest {
                 "Mon 2 Mar 2026 9:00"),
             false);
     JournalEvent signed =
-        new JournalEvent.StepDone(
+        new ProgressEvent.StepDone(
             "r1",
             "sign",
             Optional.empty(),
@@ -100,7 +101,7 @@ class EntryFlagPrivacyTest {
             .because("Mrs Finch is ill.")
             .by(PeopleFixtures.MANAGER)
             .does(
-                new JournalEvent.SittingPlanned(
+                new ProgressEvent.SittingPlanned(
                     "r1", "what-next", "panel", "m1", "i1", on("Tue 24 Mar 2026"), Map.of()));
 
     assertEquals(2, story.flagged(EntryFlag.Kind.OVERRIDDEN).size());

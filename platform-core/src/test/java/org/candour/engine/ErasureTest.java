@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Erasure;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
@@ -137,10 +138,10 @@ class ErasureTest {
         new Proposal(
             List.of(
                 erasure(FACTS, "abuse", "v1"),
-                new JournalEvent.Corrected(
+                new CorrectionEvent.Corrected(
                     caseFile.journal().size() + 1L,
-                    JournalEvent.Corrected.WITHDRAWN,
-                    Map.of(JournalEvent.Corrected.WITHDRAWN, new Value.YesNo(true)))),
+                    CorrectionEvent.Corrected.WITHDRAWN,
+                    Map.of(CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)))),
             TestDates.at("Tue 3 Mar 2026 9:00"),
             TestDates.at("Tue 3 Mar 2026 9:00").instant(),
             new Actor(PeopleFixtures.MANAGER, "Business manager"),

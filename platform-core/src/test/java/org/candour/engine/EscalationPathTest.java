@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
@@ -71,7 +72,7 @@ class EscalationPathTest {
   }
 
   private static JournalEvent escalates(int rung) {
-    return new JournalEvent.DisagreementEscalated(
+    return new DecisionEvent.DisagreementEscalated(
         "r1",
         "what-next",
         rung,

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -96,7 +96,7 @@ class EveryAgencyTest {
     CaseScenario involved =
         answered
             .by(PeopleFixtures.MANAGER)
-            .does(new JournalEvent.AgenciesNamed("r1", Set.of("icb")));
+            .does(new AgencyEvent.AgenciesNamed("r1", Set.of("icb")));
     assertTrue(
         Engine.checkAccess(involved.caseFile(), involved.assessment(), PeopleFixtures.CLERK)
             .open());

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.StepDeadline;
 import org.junit.jupiter.api.DisplayName;
@@ -70,7 +72,9 @@ class ExtensionAdmissionTest {
               .by(PeopleFixtures.MANAGER)
               .does(
                   corrects(
-                      3, JournalEvent.Corrected.HAPPENED, new Value.Moment(on("Wed 4 Mar 2026"))))
+                      3,
+                      CorrectionEvent.Corrected.HAPPENED,
+                      new Value.Moment(on("Wed 4 Mar 2026"))))
               .due("returns", "NS-H-03");
 
       assertEquals(Optional.of(day("Tue 17 Mar 2026")), due.day());
@@ -167,7 +171,7 @@ class ExtensionAdmissionTest {
               asked
                   .by(PeopleFixtures.DIRECTOR)
                   .isRefused(
-                      new JournalEvent.Extended(
+                      new ProgressEvent.Extended(
                           "r1", "returns", "NS-H-03", day("Fri 20 Mar 2026"), Map.of()))));
     }
 

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.NoResponseRule;
@@ -158,7 +158,7 @@ class LinkedDeadlinesTest {
       CaseScenario planned =
           story
               .by(PeopleFixtures.DIRECTOR)
-              .does(new JournalEvent.DayPlanned("r1", "publish", on("Tue 14 Apr 2026")));
+              .does(new ProgressEvent.DayPlanned("r1", "publish", on("Tue 14 Apr 2026")));
       StepDeadline due = planned.due("copy", "NS-H-30");
       assertEquals(Optional.of(day("Wed 1 Apr 2026")), due.day());
       assertEquals(StepDeadline.State.OPEN, due.state());

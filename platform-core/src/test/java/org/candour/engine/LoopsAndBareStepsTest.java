@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -92,7 +95,7 @@ class LoopsAndBareStepsTest {
                 .answering("return")
                 .step())
             .by(PeopleFixtures.MANAGER)
-            .does(new JournalEvent.AgenciesNamed("r1", Set.of("police")));
+            .does(new AgencyEvent.AgenciesNamed("r1", Set.of("police")));
 
     assertEquals(
         StepStatus.State.MET,
@@ -137,7 +140,7 @@ class LoopsAndBareStepsTest {
     CaseScenario two =
         CaseScenario.referred()
             .by(PeopleFixtures.DIRECTOR)
-            .does(new JournalEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
+            .does(new ReviewEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
             .by(PeopleFixtures.OFFICER)
             .does(done("log"));
 
@@ -151,7 +154,7 @@ class LoopsAndBareStepsTest {
   @Test
   void a_body_whose_quorum_and_voting_are_not_set_decides_and_that_is_noted() {
     JournalEvent decides =
-        new JournalEvent.DecisionMade(
+        new DecisionEvent.DecisionMade(
             "r2",
             "forum-decides",
             "review",
@@ -171,7 +174,7 @@ class LoopsAndBareStepsTest {
     CaseScenario decided =
         CaseScenario.referred()
             .by(PeopleFixtures.DIRECTOR)
-            .does(new JournalEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
+            .does(new ReviewEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
             .by(PeopleFixtures.MANAGER)
             .does(decides);
 

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.RecordAnswered;
-import org.candour.domain.journal.JournalEvent.RecordAnswered.Answer;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.StepStatus.State;
 import org.junit.jupiter.api.DisplayName;
@@ -96,9 +98,9 @@ class MeetingRecordConfirmationTest {
           byANurse
               .by(PeopleFixtures.SCRUTINEER)
               .does(
-                  new JournalEvent.ScrutinyNoted(
-                      JournalEvent.ScrutinyNoted.Note.CHALLENGE,
-                      Map.of(JournalEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
+                  new ScrutinyEvent.ScrutinyNoted(
+                      ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
+                      Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
       CaseScenario confirmed = challenged.by(PeopleFixtures.MANAGER).does(says(Answer.CONFIRMED));
 
       assertTrue(
@@ -136,7 +138,7 @@ class MeetingRecordConfirmationTest {
           byANurse
               .by(PeopleFixtures.MANAGER)
               .does(
-                  new JournalEvent.AttendanceCorrected(
+                  new DecisionEvent.AttendanceCorrected(
                       "r1",
                       "what-next",
                       fullPanel().body(),

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.MeetingAnswered;
-import org.candour.domain.journal.JournalEvent.MeetingLinked;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
+import org.candour.domain.journal.MeetingEvent.MeetingLinked;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.AttendanceFigures;
 import org.candour.engine.meetings.Invitees;
@@ -94,7 +95,7 @@ class MeetingRsvpTest {
     MeetingScenario moved =
         meetingScenario
             .by(PeopleFixtures.MANAGER)
-            .records(new JournalEvent.MeetingMoved("m1", at("Thu 12 Mar 2026 14:00")));
+            .records(new MeetingEvent.MeetingMoved("m1", at("Thu 12 Mar 2026 14:00")));
     assertEquals(3, awaitingReply(moved).size());
     MeetingScenario over = moved.on("Fri 13 Mar 2026 9:00");
     assertEquals(
@@ -139,7 +140,7 @@ class MeetingRsvpTest {
             .records(called("m2", "Thu 12 Mar 2026 14:00"))
             .by(PeopleFixtures.MANAGER)
             .records(
-                new JournalEvent.MeetingCalledOff(
+                new MeetingEvent.MeetingCalledOff(
                     "m2", Map.of("reason", new Value.Text("Nobody can come."))))
             .on("Mon 16 Mar 2026 9:00");
     assertEquals(

@@ -14,9 +14,12 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -82,34 +85,34 @@ public record MeetingScenario(BodyFile bodyFile, AtInstant now) {
   }
 
   public static JournalEvent called(String meeting, String starts) {
-    return new JournalEvent.MeetingCalled(meeting, at(starts), MeetingMode.IN_ROOM);
+    return new MeetingEvent.MeetingCalled(meeting, at(starts), MeetingMode.IN_ROOM);
   }
 
   /** Lists this case as an agenda item with the same id. */
   static JournalEvent listed(String caseId) {
-    return new JournalEvent.ItemListed("m1", caseId, caseId, "r1", "what-next");
+    return new AgendaEvent.ItemListed("m1", caseId, caseId, "r1", "what-next");
   }
 
-  static JournalEvent.Arrived arrives(PersonId person, AttendanceClass as) {
+  static AttendanceEvent.Arrived arrives(PersonId person, AttendanceClass as) {
     Optional<String> agency =
         PeopleFixtures.APPOINTMENTS.all().stream()
             .filter(a -> a.person().equals(person))
             .map(a -> a.agency())
             .findFirst();
-    return new JournalEvent.Arrived(
+    return new AttendanceEvent.Arrived(
         "m1", person, agency, Optional.empty(), as, MeetingMode.IN_ROOM);
   }
 
   static JournalEvent leaves(PersonId person) {
-    return new JournalEvent.Departed("m1", person);
+    return new AttendanceEvent.Departed("m1", person);
   }
 
   static JournalEvent takesTheChair(PersonId person) {
-    return new JournalEvent.ChairTaken("m1", person);
+    return new AttendanceEvent.ChairTaken("m1", person);
   }
 
   static JournalEvent standsAside(String item, PersonId person) {
-    return new JournalEvent.InterestDeclared("m1", item, person);
+    return new AgendaEvent.InterestDeclared("m1", item, person);
   }
 
   MeetingScenario on(String time) {

@@ -24,6 +24,9 @@ import java.util.Optional;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
@@ -86,9 +89,9 @@ class MeetingTest {
           full.by(PeopleFixtures.MANAGER)
               .records(called("m2", "Thu 12 Mar 2026 14:00"))
               .by(PeopleFixtures.MANAGER)
-              .records(new JournalEvent.ItemListed("m2", "school", "school", "r1", "what-next"))
+              .records(new AgendaEvent.ItemListed("m2", "school", "school", "r1", "what-next"))
               .by(PeopleFixtures.NURSE)
-              .records(new JournalEvent.InterestDeclared("m2", "school", PeopleFixtures.NURSE));
+              .records(new AgendaEvent.InterestDeclared("m2", "school", PeopleFixtures.NURSE));
 
       assertEquals(QUORATE, two.item("school").quorum().state());
     }
@@ -397,7 +400,7 @@ class MeetingTest {
     @Test
     void that_was_wrong_is_withdrawn() {
       long place = full.last().place();
-      JournalEvent withdrawn = new JournalEvent.Corrected(place, "withdrawn", Map.of());
+      JournalEvent withdrawn = new CorrectionEvent.Corrected(place, "withdrawn", Map.of());
       MeetingScenario corrected = full.by(PeopleFixtures.MANAGER).records(withdrawn);
 
       assertEquals(NOT_QUORATE, corrected.item("school").quorum().state());
@@ -414,7 +417,7 @@ class MeetingTest {
                   + " withdrawing it."),
           CaseScenario.messages(
               full.by(PeopleFixtures.MANAGER)
-                  .isRefused(new JournalEvent.Corrected(1, "withdrawn", Map.of()))));
+                  .isRefused(new CorrectionEvent.Corrected(1, "withdrawn", Map.of()))));
     }
   }
 
@@ -431,9 +434,9 @@ class MeetingTest {
     void takes_an_item_again_once_it_was_concluded() {
       MeetingScenario concluded =
           full.by(PeopleFixtures.MANAGER)
-              .records(new JournalEvent.ItemConcluded("m1", "baby", "review"))
+              .records(new AgendaEvent.ItemConcluded("m1", "baby", "review"))
               .by(PeopleFixtures.MANAGER)
-              .records(new JournalEvent.ItemListed("m1", "baby-2", "baby", "r1", "what-next"));
+              .records(new AgendaEvent.ItemListed("m1", "baby-2", "baby", "r1", "what-next"));
 
       assertEquals(Optional.of("review"), concluded.item("baby").concluded());
       assertEquals(Optional.empty(), concluded.item("baby-2").concluded());
@@ -523,7 +526,7 @@ class MeetingTest {
     @Test
     void with_seats_and_agencies_that_are_known() {
       JournalEvent nowhere =
-          new JournalEvent.Arrived(
+          new AttendanceEvent.Arrived(
               "m1",
               PeopleFixtures.NURSE,
               Optional.of("fire"),

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.CaseSetAside;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.OpenedByMistake;
@@ -136,14 +138,14 @@ class OpenedByMistakeTest {
               closed
                   .by(PeopleFixtures.DIRECTOR)
                   .isRefused(
-                      new JournalEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))));
+                      new ReviewEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))));
     }
 
     @Test
     void corrections_and_access_requests() {
       closed.by(PeopleFixtures.MANAGER).does(CaseScenario.corrects(2, "abuse", CaseScenario.no()));
       JournalEvent asks =
-          new JournalEvent.AccessAsked(
+          new AccessEvent.AccessAsked(
               PeopleFixtures.NURSE, Map.of("reason", new Value.Text("I referred the child too.")));
       assertEquals(
           1, Engine.access(closed.by(PeopleFixtures.NURSE).does(asks).caseFile()).waiting().size());

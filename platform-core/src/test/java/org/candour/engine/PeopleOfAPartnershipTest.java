@@ -23,7 +23,8 @@ import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.PersonNamed;
+import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
@@ -353,7 +354,7 @@ class PeopleOfAPartnershipTest {
   void an_entry_of_a_case_is_not_written_there() {
     assertEquals(
         List.of("That is written in the journal of a case or of a body."),
-        begun().refused(new JournalEvent.CaseOpened("NS-1")));
+        begun().refused(new ReviewEvent.CaseOpened("NS-1")));
   }
 
   @Test

@@ -20,7 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -82,7 +86,7 @@ class PermissionsByRoleTest {
       CaseScenario begun =
           CaseScenario.referred(CaseScenario.of(handedOver, "Mon 2 Mar 2026 9:00"), false);
       JournalEvent given =
-          new JournalEvent.AccessGiven(
+          new AccessEvent.AccessGiven(
               PeopleFixtures.CLERK, TestDates.day("Fri 3 Apr 2026"), Map.of());
       assertEquals(
           List.of(),
@@ -165,7 +169,7 @@ class PermissionsByRoleTest {
           CaseScenario.messages(
               story
                   .by(PeopleFixtures.DIRECTOR)
-                  .isRefused(new JournalEvent.AgenciesNamed("r1", Set.of("police")))));
+                  .isRefused(new AgencyEvent.AgenciesNamed("r1", Set.of("police")))));
     }
   }
 
@@ -221,7 +225,7 @@ class PermissionsByRoleTest {
     @Test
     void of_the_chair_is_taken_by_the_chair_for_that_case() {
       JournalEvent method =
-          new JournalEvent.DecisionMade(
+          new DecisionEvent.DecisionMade(
               "r1", "method", "workshop", Map.of(), Optional.empty(), Optional.empty());
 
       assertEquals(1, story.by(PeopleFixtures.INSPECTOR).isRefused(method).size());
@@ -243,7 +247,7 @@ class PermissionsByRoleTest {
           CaseScenario.messages(
               blank
                   .by(PeopleFixtures.STRANGER)
-                  .isRefused(new JournalEvent.CaseOpened("NS-1"), opened("rapid", "police")));
+                  .isRefused(new ReviewEvent.CaseOpened("NS-1"), opened("rapid", "police")));
 
       assertTrue(says.contains("You hold no post or seat in this partnership."));
       assertTrue(
@@ -255,7 +259,7 @@ class PermissionsByRoleTest {
       CaseScenario child =
           blank
               .by(PeopleFixtures.CLERK)
-              .does(new JournalEvent.CaseOpened("NS-1"), fact("child", yes()));
+              .does(new ReviewEvent.CaseOpened("NS-1"), fact("child", yes()));
 
       assertEquals(
           List.of(
@@ -272,7 +276,7 @@ class PermissionsByRoleTest {
           blank
               .by(PeopleFixtures.MANAGER)
               .does(
-                  new JournalEvent.CaseOpened("NS-1"),
+                  new ReviewEvent.CaseOpened("NS-1"),
                   fact("child", yes()),
                   opened("rapid", "police"))
               .last()
@@ -284,7 +288,7 @@ class PermissionsByRoleTest {
       List<Reason> refused =
           story
               .by(PeopleFixtures.CLERK)
-              .isRefused(new JournalEvent.ReviewOpened("r2", "forum-review", "icb", Map.of()));
+              .isRefused(new ReviewEvent.ReviewOpened("r2", "forum-review", "icb", Map.of()));
 
       assertEquals(
           List.of("A referral for “Forum review” comes from the Director."),
@@ -292,7 +296,7 @@ class PermissionsByRoleTest {
       assertTrue(
           story
               .by(PeopleFixtures.DIRECTOR)
-              .does(new JournalEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
+              .does(new ReviewEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
               .last()
               .effective());
     }
@@ -307,7 +311,7 @@ class PermissionsByRoleTest {
               blank
                   .by(PeopleFixtures.CLERK)
                   .isRefused(
-                      new JournalEvent.CaseOpened("NS-1"),
+                      new ReviewEvent.CaseOpened("NS-1"),
                       fact("child", no()),
                       opened("rapid", "icb"))));
     }
@@ -331,9 +335,9 @@ class PermissionsByRoleTest {
               blank
                   .by(PeopleFixtures.CLERK)
                   .isRefused(
-                      new JournalEvent.CaseOpened("NS-1"),
+                      new ReviewEvent.CaseOpened("NS-1"),
                       fact("child", yes()),
-                      new JournalEvent.ReviewOpened("r1", "rapid", "icb", Map.of()))));
+                      new ReviewEvent.ReviewOpened("r1", "rapid", "icb", Map.of()))));
     }
 
     @Test
@@ -345,7 +349,7 @@ class PermissionsByRoleTest {
       assertEquals(
           List.of("This case has been opened already."),
           CaseScenario.messages(
-              story.by(PeopleFixtures.OFFICER).isRefused(new JournalEvent.CaseOpened("NS-2"))));
+              story.by(PeopleFixtures.OFFICER).isRefused(new ReviewEvent.CaseOpened("NS-2"))));
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
@@ -29,7 +30,7 @@ class PlanTest {
   }
 
   private static JournalEvent planned(String step, String body, String day) {
-    return new JournalEvent.SittingPlanned("r1", step, body, "m1", "i1", on(day), Map.of());
+    return new ProgressEvent.SittingPlanned("r1", step, body, "m1", "i1", on(day), Map.of());
   }
 
   @Test

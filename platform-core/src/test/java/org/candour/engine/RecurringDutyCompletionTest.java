@@ -14,6 +14,8 @@ import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.body.frequency.FixedInterval;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
@@ -52,7 +54,7 @@ public class RecurringDutyCompletionTest {
   }
 
   private static JournalEvent done(String duty) {
-    return new JournalEvent.DutyDone(duty, Map.of());
+    return new DutyEvent.DutyDone(duty, Map.of());
   }
 
   private static List<String> statuses(MeetingScenario in) {
@@ -69,7 +71,7 @@ public class RecurringDutyCompletionTest {
   }
 
   private static JournalEvent withdrawn(long place) {
-    return new JournalEvent.Corrected(place, JournalEvent.Corrected.WITHDRAWN, Map.of());
+    return new CorrectionEvent.Corrected(place, CorrectionEvent.Corrected.WITHDRAWN, Map.of());
   }
 
   @Nested
@@ -156,8 +158,8 @@ public class RecurringDutyCompletionTest {
     @Test
     void with_a_note_longer_than_the_narrative_limit() {
       JournalEvent much =
-          new JournalEvent.DutyDone(
-              "audit", Map.of(JournalEvent.DutyDone.NOTE, new Value.Text("x".repeat(20_001))));
+          new DutyEvent.DutyDone(
+              "audit", Map.of(DutyEvent.DutyDone.NOTE, new Value.Text("x".repeat(20_001))));
       assertEquals(
           Optional.of("note"), panel.by(PeopleFixtures.SCRUTINEER).isRefused(much).get(0).field());
     }
@@ -206,11 +208,11 @@ public class RecurringDutyCompletionTest {
           recorded
               .by(PeopleFixtures.SCRUTINEER)
               .isRefused(
-                  new JournalEvent.Corrected(
+                  new CorrectionEvent.Corrected(
                       1,
-                      JournalEvent.Corrected.HAPPENED,
+                      CorrectionEvent.Corrected.HAPPENED,
                       Map.of(
-                          JournalEvent.Corrected.HAPPENED,
+                          CorrectionEvent.Corrected.HAPPENED,
                           new Value.Moment(at("Sun 8 Mar 2026 9:00")))))
               .get(0)
               .field());

@@ -13,7 +13,7 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.framework.FrameworkHistory;
-import org.candour.domain.journal.JournalEvent.AgenciesNamed;
+import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
 import org.junit.jupiter.api.DisplayName;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.domain.body.appointment.HoldsPost;
-import org.candour.domain.journal.JournalEvent.SampleDrawn;
+import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.junit.jupiter.api.DisplayName;

@@ -20,8 +20,11 @@ import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
@@ -97,12 +100,12 @@ class SettledAtAMeetingTest {
   }
 
   private static JournalEvent escalates(int rung, Optional<Sitting> sitting) {
-    return new JournalEvent.DisagreementEscalated(
+    return new DecisionEvent.DisagreementEscalated(
         "r1", "what-next", rung, Map.of("reason", new Value.Text("No way was found.")), sitting);
   }
 
   private static JournalEvent planned(String body) {
-    return new JournalEvent.SittingPlanned(
+    return new ProgressEvent.SittingPlanned(
         "r1", "what-next", body, "m1", "i1", on("Mon 16 Mar 2026"), Map.of());
   }
 
@@ -142,13 +145,13 @@ class SettledAtAMeetingTest {
 
     @Test
     void by_no_agreement_of_its_members_before_a_challenge_is_answered() {
-      JournalEvent agreed = JournalEvent.Agreed.to(settles("review", Optional.empty()));
+      JournalEvent agreed = DecisionEvent.Agreed.to(settles("review", Optional.empty()));
       CaseScenario challenged =
           up.by(PeopleFixtures.SCRUTINEER)
               .does(
-                  new JournalEvent.ScrutinyNoted(
-                      JournalEvent.ScrutinyNoted.Note.CHALLENGE,
-                      Map.of(JournalEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
+                  new ScrutinyEvent.ScrutinyNoted(
+                      ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
+                      Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
 
       assertEquals(
           List.of("A challenge of the scrutineer has not been answered."),
@@ -303,7 +306,7 @@ class SettledAtAMeetingTest {
     }
 
     private static JournalEvent adopting(long place) {
-      return new JournalEvent.DisagreementSettled(
+      return new DecisionEvent.DisagreementSettled(
           "r1",
           "what-next",
           "review",
@@ -447,7 +450,7 @@ class SettledAtAMeetingTest {
         settled
             .by(PeopleFixtures.MANAGER)
             .does(
-                new JournalEvent.AttendanceCorrected(
+                new DecisionEvent.AttendanceCorrected(
                     "r1", "what-next", "board", "m1", "i1", withoutThePolice().orElseThrow()));
 
     @Test

@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.meetings.DutyHistory;
 import org.junit.jupiter.api.DisplayName;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A meeting can decide once it begins, and can be rescheduled or cancelled until then")
 class TimeOfAMeetingTest {
   private static final JournalEvent CONCLUDED =
-      new JournalEvent.ItemConcluded("m1", "baby", "review");
+      new AgendaEvent.ItemConcluded("m1", "baby", "review");
   private final MeetingScenario ahead =
       MeetingScenario.of("panel")
           .by(PeopleFixtures.MANAGER)
@@ -34,11 +36,11 @@ class TimeOfAMeetingTest {
           .records(listed("baby"));
 
   private static JournalEvent moved(String starts) {
-    return new JournalEvent.MeetingMoved("m1", at(starts));
+    return new MeetingEvent.MeetingMoved("m1", at(starts));
   }
 
   private static JournalEvent cancelled(String reason) {
-    return new JournalEvent.MeetingCalledOff("m1", Map.of("reason", new Value.Text(reason)));
+    return new MeetingEvent.MeetingCalledOff("m1", Map.of("reason", new Value.Text(reason)));
   }
 
   private static List<LocalDate> meetings(MeetingScenario sessions, String today) {

@@ -16,7 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -35,7 +39,7 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_a_review_that_the_case_does_not_have() {
       JournalEvent elsewhere =
-          new JournalEvent.StepDone("r9", "notice", Optional.empty(), Optional.empty(), Map.of());
+          new ProgressEvent.StepDone("r9", "notice", Optional.empty(), Optional.empty(), Map.of());
 
       assertEquals(
           List.of("This case has no such review."),
@@ -103,7 +107,7 @@ class UnknownAndDuplicateInputTest {
               story
                   .by(PeopleFixtures.OFFICER)
                   .isRefused(
-                      new JournalEvent.StepDone(
+                      new ProgressEvent.StepDone(
                           "r1", "log", Optional.empty(), Optional.of("sent"), Map.of()))));
     }
 
@@ -120,7 +124,7 @@ class UnknownAndDuplicateInputTest {
           2,
           story
               .by(PeopleFixtures.CLERK)
-              .isRefused(new JournalEvent.FactsRecorded(Map.of("dyed", no(), "abused", no())))
+              .isRefused(new ReviewEvent.FactsRecorded(Map.of("dyed", no(), "abused", no())))
               .size());
     }
 
@@ -131,7 +135,7 @@ class UnknownAndDuplicateInputTest {
           messages(
               story
                   .by(PeopleFixtures.MANAGER)
-                  .isRefused(new JournalEvent.AgenciesNamed("r1", Set.of("fire")))));
+                  .isRefused(new AgencyEvent.AgenciesNamed("r1", Set.of("fire")))));
       assertEquals(
           List.of("This framework has no agency called “fire”."),
           messages(
@@ -144,7 +148,7 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_a_question_that_is_not_asked_here() {
       JournalEvent extra =
-          new JournalEvent.StepDone(
+          new ProgressEvent.StepDone(
               "r1",
               "notice",
               Optional.empty(),
@@ -164,7 +168,7 @@ class UnknownAndDuplicateInputTest {
               story
                   .by(PeopleFixtures.MANAGER)
                   .isRefused(
-                      new JournalEvent.MeetingCalled(
+                      new MeetingEvent.MeetingCalled(
                           "m1", TestDates.on("Mon 2 Mar 2026"), MeetingMode.IN_ROOM))));
     }
   }
@@ -192,7 +196,7 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_the_agency_whose_answer_it_is() {
       JournalEvent nobodys =
-          new JournalEvent.StepDone(
+          new ProgressEvent.StepDone(
               "r1", "returns", Optional.empty(), Optional.of("return"), Map.of());
 
       assertEquals(
@@ -207,7 +211,7 @@ class UnknownAndDuplicateInputTest {
           messages(
               story
                   .by(PeopleFixtures.MANAGER)
-                  .isRefused(new JournalEvent.AgenciesNamed("r1", Set.of()))));
+                  .isRefused(new AgencyEvent.AgenciesNamed("r1", Set.of()))));
     }
   }
 
@@ -254,7 +258,7 @@ class UnknownAndDuplicateInputTest {
   @Nested
   class A_duty_that_is_not_answered_agency_by_agency {
     private final JournalEvent log =
-        new JournalEvent.StepDone("r1", "log", Optional.of("police"), Optional.empty(), Map.of());
+        new ProgressEvent.StepDone("r1", "log", Optional.of("police"), Optional.empty(), Map.of());
 
     @Test
     void is_not_recorded_for_one() {

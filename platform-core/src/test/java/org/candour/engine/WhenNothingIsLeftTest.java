@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -172,8 +172,8 @@ class WhenNothingIsLeftTest {
             .by(PeopleFixtures.MANAGER)
             .reports(
                 at(BEGINS),
-                new JournalEvent.CaseOpened("NS-2"),
-                new JournalEvent.FactsRecorded(
+                new ReviewEvent.CaseOpened("NS-2"),
+                new ReviewEvent.FactsRecorded(
                     Map.of(
                         "child",
                         CaseScenario.yes(),
@@ -181,7 +181,7 @@ class WhenNothingIsLeftTest {
                         CaseScenario.yes(),
                         "abuse",
                         CaseScenario.yes())),
-                new JournalEvent.ReviewOpened("r1", "rapid", "police", Map.of()));
+                new ReviewEvent.ReviewOpened("r1", "rapid", "police", Map.of()));
 
     @Test
     void is_for_the_business_unit_to_look_at() {
@@ -197,7 +197,7 @@ class WhenNothingIsLeftTest {
           reported
               .by(PeopleFixtures.MANAGER)
               .does(
-                  new JournalEvent.ReviewOpened(
+                  new ReviewEvent.ReviewOpened(
                       "r2", "rapid", "police", Map.of("summary", new Value.Text("A fall."))));
       assertEquals(List.of(), anew.assessment().toLookAt());
       assertEquals(List.of(), anew.assessment().findings());
@@ -209,7 +209,7 @@ class WhenNothingIsLeftTest {
           reported
               .by(PeopleFixtures.MANAGER)
               .does(
-                  new JournalEvent.CaseSetAside(
+                  new ReviewEvent.CaseSetAside(
                       Optional.empty(), Map.of("reason", new Value.Text("Sent twice."))));
       assertEquals(List.of(), closed.assessment().toLookAt());
     }

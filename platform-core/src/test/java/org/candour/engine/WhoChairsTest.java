@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.Sitting;
@@ -140,7 +141,7 @@ class WhoChairsTest {
           decided
               .by(PeopleFixtures.MANAGER)
               .does(
-                  new JournalEvent.AttendanceCorrected(
+                  new DecisionEvent.AttendanceCorrected(
                       "r1", "what-next", "panel", "m1", "i1", UNCHAIRED));
 
       assertEquals(List.of(), decided.assessment().findings());

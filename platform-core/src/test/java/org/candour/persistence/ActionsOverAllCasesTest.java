@@ -14,13 +14,15 @@ import java.util.Optional;
 import org.candour.application.actions.ActionSearchCriteria;
 import org.candour.application.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.actions.ActionView;
-import org.candour.application.command.Command;
+import org.candour.application.command.ActionCommand;
+import org.candour.application.command.ActionReportCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.request.ListRows;
 import org.candour.application.store.ReadKind;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.ActionReported.Progress;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;
 import org.junit.jupiter.api.DisplayName;
@@ -38,8 +40,8 @@ class ActionsOverAllCasesTest {
       panel.appoint("clerk", "icb", "agency", Optional.empty());
       panel.appoint("teacher", "schools", "agency", Optional.empty());
       panel.appoint("head", "schools", "agency", Optional.empty());
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "rapid",
               "police",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -51,7 +53,7 @@ class ActionsOverAllCasesTest {
       panel.onCase(
           "manager",
           reference,
-          new Command.AgreeActions(
+          new ActionCommand.AgreeActions(
               "review-1",
               Optional.empty(),
               Optional.empty(),
@@ -62,9 +64,9 @@ class ActionsOverAllCasesTest {
       return all;
     }
 
-    Command.AgreeActions.Agreed action(
+    ActionCommand.AgreeActions.Agreed action(
         String what, String agency, Optional<PersonId> person, int days) {
-      return new Command.AgreeActions.Agreed(what, agency, person, TODAY.plusDays(days));
+      return new ActionCommand.AgreeActions.Agreed(what, agency, person, TODAY.plusDays(days));
     }
 
     List<String> seenBy(String person, ActionSearchCriteria wanted) {
@@ -98,7 +100,8 @@ class ActionsOverAllCasesTest {
           .report(
               panel.who(person),
               reference,
-              new Command.ReportAction(action, progress, "All teachers know the number."),
+              new ActionReportCommand.ReportAction(
+                  action, progress, "All teachers know the number."),
               CommandOptions.now());
     }
   }
@@ -159,7 +162,7 @@ class ActionsOverAllCasesTest {
         .onCase(
             "manager",
             all.reference(),
-            new Command.AnswerAction("action-1", true, Optional.empty()));
+            new ActionCommand.AnswerAction("action-1", true, Optional.empty()));
     assertEquals(List.of(), all.ownOf("manager"));
     assertEquals(
         List.of("Ring the police on the same day."),
@@ -212,7 +215,7 @@ class ActionsOverAllCasesTest {
         .onCase(
             "manager",
             all.reference(),
-            new Command.ChangeAction(
+            new ActionCommand.ChangeAction(
                 "action-1",
                 "schools",
                 Optional.of(new PersonId("head")),

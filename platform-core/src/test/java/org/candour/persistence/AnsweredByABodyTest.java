@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.access.AccessView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.AppointmentRow;
@@ -79,8 +80,8 @@ class AnsweredByABodyTest {
             new ReferenceDataCache(new StubPolicyTextService(answeredByPanel())),
             () -> TestStore.NOW);
     TenantUser clerk = new TenantUser(db.here(), CLERK);
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid",
             "council",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -93,7 +94,7 @@ class AnsweredByABodyTest {
     RequestedReturnsFixture.done(
         casework.access().requestAccess(clerk, reference, "A sibling.", CommandOptions.now()));
 
-    Command.OnAccess give = new Command.GiveAccess(CLERK, UNTIL);
+    AccessCommand give = new AccessCommand.GiveAccess(CLERK, UNTIL);
     for (String member : List.of("director", "inspector", "nurse")) {
       TenantUser who = new TenantUser(db.here(), new PersonId(member));
       AccessView seen = casework.access().view(who, reference).orElseThrow();
@@ -109,7 +110,7 @@ class AnsweredByABodyTest {
               .execute(
                   who,
                   reference,
-                  Command.AgreeOnAccess.asMemberAgreement(give),
+                  AccessCommand.AgreeOnAccess.asMemberAgreement(give),
                   CommandOptions.now()));
     }
     assertTrue(casework.access().hasAccess(clerk, reference));

@@ -15,9 +15,14 @@ import org.candour.application.BackgroundWork;
 import org.candour.application.Casework;
 import org.candour.application.casemigration.DryRunService;
 import org.candour.application.casemigration.DryRunView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.command.PolicyVersionCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.policy.DraftView;
@@ -87,8 +92,8 @@ class ApproverTest {
     }
   }
 
-  private static Command.Appoint appointment(String person, String agency, String post) {
-    return new Command.Appoint(
+  private static AppointmentCommand.Appoint appointment(String person, String agency, String post) {
+    return new AppointmentCommand.Appoint(
         new PersonId(person),
         agency,
         new HoldsPost(post),
@@ -109,13 +114,14 @@ class ApproverTest {
     TenantUser ann = new TenantUser(db.here(), new PersonId("ann"));
     TenantUser mo = new TenantUser(db.here(), new PersonId("mo"));
     Casework casework = new Casework(db.store(), policies, () -> NOW);
-    for (Command.OnPeople named :
+    for (PeopleCommand named :
         List.of(
-            new Command.NamePerson(mo.person(), "Mo Hall"), appointment("mo", "schools", "head"))) {
+            new PersonCommand.NamePerson(mo.person(), "Mo Hall"),
+            appointment("mo", "schools", "head"))) {
       RequestedReturnsFixture.done(casework.people().execute(ann, named, CommandOptions.now()));
     }
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid",
             "council",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -131,7 +137,7 @@ class ApproverTest {
                 .drafts()
                 .execute(
                     ann,
-                    new Command.BeginDraft(Optional.empty(), Optional.empty()),
+                    new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()),
                     CommandOptions.now()));
     String draft = begun.draft().id();
     assertTrue(casework.versions().changesNothing(ann, begun));
@@ -140,7 +146,7 @@ class ApproverTest {
                 .versions()
                 .execute(
                     ann,
-                    new Command.SendDraft(draft, 1, FEBRUARY, "Nothing."),
+                    new PolicyVersionCommand.SendDraft(draft, 1, FEBRUARY, "Nothing."),
                     CommandOptions.now())
             instanceof Outcome.Refused,
         "there is nothing to approve");
@@ -149,14 +155,17 @@ class ApproverTest {
     RequestedReturnsFixture.done(
         casework
             .drafts()
-            .execute(ann, new Command.ReviseDraft(draft, 1, SECOND, ""), CommandOptions.now()));
+            .execute(
+                ann,
+                new PolicyDraftCommand.ReviseDraft(draft, 1, SECOND, ""),
+                CommandOptions.now()));
     VersionView sent =
         RequestedReturnsFixture.done(
             casework
                 .versions()
                 .execute(
                     ann,
-                    new Command.SendDraft(draft, 2, FEBRUARY, "Two days less."),
+                    new PolicyVersionCommand.SendDraft(draft, 2, FEBRUARY, "Two days less."),
                     CommandOptions.now()));
     VersionView waits = casework.versions().find(mo, sent.version()).orElseThrow();
     assertTrue(waits.approves());
@@ -183,7 +192,7 @@ class ApproverTest {
             .versions()
             .execute(
                 mo,
-                new Command.ApproveVersion(sent.version(), sent.sha256()),
+                new PolicyVersionCommand.ApproveVersion(sent.version(), sent.sha256()),
                 CommandOptions.now()));
     assertTrue(casework.trials().view(mo, tried).isEmpty(), "only while it waits for them");
   }

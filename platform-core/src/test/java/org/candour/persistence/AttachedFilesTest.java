@@ -24,8 +24,8 @@ import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
 import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CorrectionCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
@@ -202,7 +202,7 @@ class AttachedFilesTest {
     panel.onCase(
         "manager",
         ground.reference(),
-        new Command.Correct(file.place(), "withdrawn", new Value.YesNo(true)));
+        new CorrectionCommand.Correct(file.place(), "withdrawn", new Value.YesNo(true)));
     for (String person : List.of("manager", "scrutineer", "officer", "nurse")) {
       boolean named =
           panel

@@ -17,9 +17,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
 import org.candour.application.audittrail.PeopleHistory;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CorrectionCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.SamplingCommand;
+import org.candour.application.command.ScrutinyCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.request.PolicyTextService;
@@ -33,11 +40,11 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
-import org.candour.domain.journal.JournalEvent.ReviewOpened;
-import org.candour.domain.journal.JournalEvent.SampleDrawn;
-import org.candour.domain.journal.JournalEvent.ScrutinyNoted.Note;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.journal.SamplingEvent.SampleDrawn;
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
@@ -92,8 +99,8 @@ class AuditSamplerTest {
       at.knows("tom", new HoldsPost("scrutineer"));
       at.knows("dan", new HoldsPost("director"));
       at.appoints(
-          new Command.NamePerson(new PersonId("officer"), "Officer"),
-          new Command.Appoint(
+          new PersonCommand.NamePerson(new PersonId("officer"), "Officer"),
+          new AppointmentCommand.Appoint(
               new PersonId("officer"),
               "police",
               new WorksFor("police"),
@@ -103,18 +110,19 @@ class AuditSamplerTest {
       return at;
     }
 
-    static Command.Appoint appointment(String person, Holding what) {
-      return new Command.Appoint(
+    static AppointmentCommand.Appoint appointment(String person, Holding what) {
+      return new AppointmentCommand.Appoint(
           new PersonId(person), "council", what, TODAY, Optional.empty(), Map.of());
     }
 
     void knows(String person, Holding what) {
       appoints(
-          new Command.NamePerson(new PersonId(person), person + " <b>"), appointment(person, what));
+          new PersonCommand.NamePerson(new PersonId(person), person + " <b>"),
+          appointment(person, what));
     }
 
-    void appoints(Command.OnPeople... commands) {
-      for (Command.OnPeople command : commands) {
+    void appoints(PeopleCommand... commands) {
+      for (PeopleCommand command : commands) {
         done(casework().people().execute(who("ann"), command, CommandOptions.now()));
       }
     }
@@ -132,8 +140,8 @@ class AuditSamplerTest {
     }
 
     String refer() {
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "rapid",
               "police",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -155,7 +163,7 @@ class AuditSamplerTest {
               .execute(
                   who("ann"),
                   reference,
-                  new Command.DeclareConflict(new PersonId(person), "A cousin."),
+                  new AccessCommand.DeclareConflict(new PersonId(person), "A cousin."),
                   CommandOptions.now()));
     }
 
@@ -166,14 +174,15 @@ class AuditSamplerTest {
               .execute(
                   who("ann"),
                   reference,
-                  new Command.EndConflict(new PersonId(person), "Not a cousin."),
+                  new AccessCommand.EndConflict(new PersonId(person), "Not a cousin."),
                   CommandOptions.now()));
     }
 
     Outcome<SampleView> draws(String person, SamplingFrame frame, int size, String seed) {
       return casework()
           .scrutiny()
-          .draw(who(person), new Command.DrawSample(frame, size, seed), CommandOptions.now());
+          .draw(
+              who(person), new SamplingCommand.DrawSample(frame, size, seed), CommandOptions.now());
     }
 
     SampleView drawn(int size, String seed) {
@@ -289,7 +298,7 @@ class AuditSamplerTest {
               .orElseThrow()
               .id();
       at.appoints(
-          new Command.EndAppointment(
+          new AppointmentCommand.EndAppointment(
               held, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty()));
       assertInstanceOf(Outcome.NotFound.class, at.draws("sue", YEAR, 4, "1"));
     }
@@ -485,7 +494,7 @@ class AuditSamplerTest {
               .execute(
                   later.who("ann"),
                   moved,
-                  new Command.Correct(
+                  new CorrectionCommand.Correct(
                       place, "happened", new Value.Moment(new OnDate(TODAY.minusDays(2)))),
                   CommandOptions.now().withVersionTag(view.tag())));
       SampleView seen = later.sees("sue", drawn);
@@ -521,14 +530,16 @@ class AuditSamplerTest {
             Optional.empty(),
             Optional.empty(),
             Optional.of("one-key-1"));
-    Command.DrawSample command = new Command.DrawSample(YEAR, 2, "1");
+    SamplingCommand.DrawSample command = new SamplingCommand.DrawSample(YEAR, 2, "1");
     SampleView first = done(at.casework().scrutiny().draw(at.who("sue"), command, keyed));
     SampleView again = done(at.casework().scrutiny().draw(at.who("sue"), command, keyed));
     assertEquals(first, again);
     assertEquals(1, at.casework().scrutiny().samples(at.who("sue")).orElseThrow().size());
     assertInstanceOf(
         Outcome.KeyReused.class,
-        at.casework().scrutiny().draw(at.who("sue"), new Command.DrawSample(YEAR, 2, "2"), keyed));
+        at.casework()
+            .scrutiny()
+            .draw(at.who("sue"), new SamplingCommand.DrawSample(YEAR, 2, "2"), keyed));
   }
 
   @Test
@@ -564,7 +575,7 @@ class AuditSamplerTest {
             .execute(
                 at.who("sue"),
                 references(drawn).get(1),
-                new Command.NoteScrutiny(Note.FINDING, "The letter is missing."),
+                new ScrutinyCommand.NoteScrutiny(Note.FINDING, "The letter is missing."),
                 CommandOptions.now()));
     assertEquals(
         List.of(0, 1),

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.calendar.DeadlineRecalculator;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.DueRow;
@@ -100,8 +101,8 @@ class CalendarOfABodyTest {
     }
 
     String refer() {
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "rapid",
               "council",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -163,7 +164,7 @@ class CalendarOfABodyTest {
                 office.who(),
                 "board",
                 meeting,
-                new Command.MoveMeeting(WEEK_AFTER),
+                new ScheduleCommand.MoveMeeting(WEEK_AFTER),
                 CommandOptions.now()));
     assertEquals(Optional.of(LocalDate.of(2026, 1, 29)), office.due(reference));
     assertEquals(List.of(Instant.parse("2026-01-30T00:00:00Z")), office.listed());

@@ -18,10 +18,16 @@ import org.candour.application.Casework;
 import org.candour.application.access.AccessService;
 import org.candour.application.access.AccessView;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.InclusiveDateRange;
+import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.request.ListRows;
@@ -32,6 +38,8 @@ import org.candour.application.store.PersonRow;
 import org.candour.application.store.ReadKind;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -93,8 +101,8 @@ class CaseAccessEnforcementTest {
 
     /** Refers a case as the police. */
     String refer() {
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "rapid",
               "police",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -108,7 +116,7 @@ class CaseAccessEnforcementTest {
     }
 
     Outcome<AccessService.AccessResult> executeAccessCommand(
-        String person, String reference, Command.OnAccess command) {
+        String person, String reference, AccessCommand command) {
       return casework().access().execute(who(person), reference, command, CommandOptions.now());
     }
 
@@ -132,7 +140,7 @@ class CaseAccessEnforcementTest {
               .call(who("manager"), "panel", starts, MeetingMode.IN_ROOM, CommandOptions.now()));
     }
 
-    Outcome<MeetingView> meets(String person, String meeting, Command.OnMeeting command) {
+    Outcome<MeetingView> meets(String person, String meeting, MeetingCommand command) {
       return casework()
           .meetings()
           .execute(who(person), "panel", meeting, command, CommandOptions.now());
@@ -150,8 +158,8 @@ class CaseAccessEnforcementTest {
     throw new AssertionError(outcome);
   }
 
-  private static Command.DeclareConflict conflict(String person) {
-    return new Command.DeclareConflict(new PersonId(person), "A relative.");
+  private static AccessCommand.DeclareConflict conflict(String person) {
+    return new AccessCommand.DeclareConflict(new PersonId(person), "A relative.");
   }
 
   /** Asserts that the lists match the access check for every person and case. */
@@ -183,14 +191,14 @@ class CaseAccessEnforcementTest {
             .execute(
                 at.who("manager"),
                 references.get(0),
-                new Command.NameAgencies("review-1", Set.of("icb", "schools")),
+                new AgencyCommand.NameAgencies("review-1", Set.of("icb", "schools")),
                 CommandOptions.now()));
     assertListsMatchAccess(at, references);
     PersonId clerk = new PersonId("clerk");
     assertFalse(at.hasAccess("clerk", references.get(0)));
     done(
         at.executeAccessCommand(
-            "manager", references.get(0), new Command.TakePart(clerk, "icb", true)));
+            "manager", references.get(0), new AccessCommand.TakePart(clerk, "icb", true)));
     assertTrue(at.hasAccess("clerk", references.get(0)));
     done(at.executeAccessCommand("second", references.get(1), conflict("second")));
     done(at.executeAccessCommand("director", references.get(1), conflict("director")));
@@ -199,7 +207,7 @@ class CaseAccessEnforcementTest {
         at.executeAccessCommand(
             "manager",
             references.get(2),
-            new Command.GiveAccess(new PersonId("head"), LocalDate.of(2026, 1, 20))));
+            new AccessCommand.GiveAccess(new PersonId("head"), LocalDate.of(2026, 1, 20))));
     assertListsMatchAccess(at, references);
     assertTrue(at.hasAccess("head", references.get(2)));
     Fixture after = at.later(Duration.ofDays(7));
@@ -224,7 +232,7 @@ class CaseAccessEnforcementTest {
   void unless_they_retain_legacy_agency_wide_access(TestStore db) {
     Fixture at = Fixture.staffed(db);
     String reference = at.refer();
-    Command.OnCase named = new Command.NameAgencies("review-1", Set.of("icb"));
+    CaseCommand named = new AgencyCommand.NameAgencies("review-1", Set.of("icb"));
     done(at.casework().cases().execute(at.who("manager"), reference, named, CommandOptions.now()));
     assertFalse(at.hasAccess("clerk", reference));
     db.endAgencyWideAccess(at.now().plusSeconds(3600));
@@ -250,7 +258,7 @@ class CaseAccessEnforcementTest {
           Optional.empty(), at.casework().cases().view(at.who("head"), asked, TestStore.NOW));
       assertEquals(List.of(), at.casework().record().entries(at.who("head"), asked));
       assertEquals(Optional.empty(), at.casework().access().view(at.who("head"), asked));
-      Command.OnCase facts = new Command.RecordFacts(Map.of("died", new Value.YesNo(true)));
+      CaseCommand facts = new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true)));
       assertEquals(
           new Outcome.NotFound<CaseView>("case"),
           at.casework().cases().execute(at.who("head"), asked, facts, CommandOptions.now()));
@@ -279,7 +287,9 @@ class CaseAccessEnforcementTest {
     assertTrue(view.readers().stream().noneMatch(r -> r.person().equals("second")));
     done(
         at.executeAccessCommand(
-            "manager", reference, new Command.EndConflict(new PersonId("second"), "They moved.")));
+            "manager",
+            reference,
+            new AccessCommand.EndConflict(new PersonId("second"), "They moved.")));
     assertTrue(at.hasAccess("second", reference));
   }
 
@@ -351,7 +361,7 @@ class CaseAccessEnforcementTest {
     at.requestAccess("head", reference);
     assertEquals(
         1,
-        at.journal(reference).stream().filter(JournalEvent.AccessAsked.class::isInstance).count(),
+        at.journal(reference).stream().filter(AccessEvent.AccessAsked.class::isInstance).count(),
         "asked twice, written once");
     assertEquals(1, at.casework().lists().work(at.who("manager"), false, 1).requests().size());
     assertEquals(0, at.casework().lists().work(at.who("officer"), false, 1).requests().size());
@@ -362,7 +372,7 @@ class CaseAccessEnforcementTest {
         at.executeAccessCommand(
             "manager",
             reference,
-            new Command.GiveAccess(new PersonId("head"), LocalDate.of(2026, 1, 16))));
+            new AccessCommand.GiveAccess(new PersonId("head"), LocalDate.of(2026, 1, 16))));
     assertEquals(0, at.casework().lists().work(at.who("manager"), false, 1).requests().size());
     assertTrue(at.hasAccess("head", reference));
     assertFalse(at.later(Duration.ofDays(3)).hasAccess("head", reference));
@@ -381,33 +391,35 @@ class CaseAccessEnforcementTest {
     MeetingView meeting = at.call();
     String id = meeting.standing().meeting();
     for (String reference : List.of(firstReference, two)) {
-      done(at.meets("manager", id, new Command.ListItem(reference, "review-1", "what-next")));
+      done(at.meets("manager", id, new AgendaCommand.ListItem(reference, "review-1", "what-next")));
     }
     String first = at.meeting("manager", id).standing().items().get(0).item();
     assertEquals(2, at.meeting("nurse", id).standing().items().size());
     assertEquals(0, shown(at, "head", id));
-    done(at.meets("manager", id, new Command.Invite(first, new PersonId("head"))));
+    done(at.meets("manager", id, new AgendaCommand.Invite(first, new PersonId("head"))));
     assertEquals(1, shown(at, "head", id));
     assertEquals(1, at.casework().lists().meetings(at.who("head")).get(0).items());
     assertFalse(at.hasAccess("head", firstReference));
     // the same response as for an unknown item
     assertEquals(
-        at.meets("head", id, new Command.Invite("no-such-item", new PersonId("clerk"))),
+        at.meets("head", id, new AgendaCommand.Invite("no-such-item", new PersonId("clerk"))),
         assertInstanceOf(
             Outcome.Refused.class,
-            at.meets("head", id, new Command.Invite(first, new PersonId("clerk")))));
+            at.meets("head", id, new AgendaCommand.Invite(first, new PersonId("clerk")))));
     assertEquals(0, shown(at.later(Duration.ofDays(8)), "head", id), "its day is over");
     // declaring an interest in the item removes access to its case; the other item stays visible
-    done(at.meets("nurse", id, new Command.DeclareInterest(first, new PersonId("nurse"))));
+    done(at.meets("nurse", id, new AgendaCommand.DeclareInterest(first, new PersonId("nurse"))));
     assertEquals(1, shown(at, "nurse", id));
     assertEquals(1, at.casework().lists().meetings(at.who("nurse")).get(0).items());
     assertFalse(at.hasAccess("nurse", firstReference));
     assertTrue(at.hasAccess("nurse", two));
     assertEquals(
-        at.meets("nurse", id, new Command.DeclareInterest("no-such-item", new PersonId("nurse"))),
+        at.meets(
+            "nurse", id, new AgendaCommand.DeclareInterest("no-such-item", new PersonId("nurse"))),
         assertInstanceOf(
             Outcome.Refused.class,
-            at.meets("nurse", id, new Command.DeclareInterest(first, new PersonId("nurse")))));
+            at.meets(
+                "nurse", id, new AgendaCommand.DeclareInterest(first, new PersonId("nurse")))));
   }
 
   /** Returns the number of visible items, asserting that the history mentions no others. */
@@ -419,8 +431,8 @@ class CaseAccessEnforcementTest {
             .collect(java.util.stream.Collectors.toSet());
     view.history().stream()
         .map(e -> e.what())
-        .filter(JournalEvent.ItemListed.class::isInstance)
-        .map(JournalEvent.ItemListed.class::cast)
+        .filter(AgendaEvent.ItemListed.class::isInstance)
+        .map(AgendaEvent.ItemListed.class::cast)
         .forEach(listed -> assertTrue(items.contains(listed.item())));
     assertEquals(items.size(), view.cases().size());
     return items.size();

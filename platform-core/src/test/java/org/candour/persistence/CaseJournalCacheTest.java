@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.AppointmentRow;
@@ -51,8 +53,8 @@ class CaseJournalCacheTest {
   }
 
   private static String refer(Casework node, TenantUser who) {
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid",
             "council",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -97,7 +99,7 @@ class CaseJournalCacheTest {
     Casework node = node(db);
     String reference = refer(node, who);
     int before = node.cases().view(who, reference).orElseThrow().history().size();
-    Command.OnCase facts = new Command.RecordFacts(Map.of("died", new Value.YesNo(true)));
+    CaseCommand facts = new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true)));
     done(node(db).cases().execute(who, reference, facts, CommandOptions.now()));
     assertEquals(before + 1, node.cases().view(who, reference).orElseThrow().history().size());
     done(node.cases().execute(who, reference, facts, CommandOptions.now()));

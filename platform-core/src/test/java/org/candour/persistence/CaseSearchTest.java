@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.PartnershipService;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ListRows;
 import org.candour.application.store.AppointmentRow;
@@ -29,7 +30,7 @@ class CaseSearchTest {
             .cases()
             .refer(
                 RequestedReturnsFixture.who(at.db(), "ann"),
-                new Command.Refer(
+                new ReferralCommand.Refer(
                     "rapid",
                     "council",
                     Map.of(
@@ -133,8 +134,9 @@ class CaseSearchTest {
             .execute(
                 RequestedReturnsFixture.who(db, "ann"),
                 zoe.reference(),
-                new Command.Erase(
-                    List.of(new Command.Erase.Answer(2, "name")), "The family asked for it."),
+                new ErasureCommand.Erase(
+                    List.of(new ErasureCommand.Erase.Answer(2, "name")),
+                    "The family asked for it."),
                 CommandOptions.now().withVersionTag(zoe.tag())));
     assertEquals(List.of(), found(at, "ann", "zoe"));
     assertEquals(

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.request.ListRows;
 import org.candour.application.store.Store.ChangedCases;
 import org.candour.application.worklist.ChangeCursor;
@@ -27,8 +28,8 @@ class ChangedCasesTest {
   private static final ChangeCursor BEGINNING = ChangeCursor.of("0").orElseThrow();
 
   private static String referred(PanelFixture at) {
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid",
             "police",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -52,7 +53,9 @@ class ChangedCasesTest {
 
   private static void records(PanelFixture at, String reference) {
     at.onCase(
-        "manager", reference, new Command.RecordFacts(Map.of("abuse", new Value.YesNo(true))));
+        "manager",
+        reference,
+        new ReviewCommand.RecordFacts(Map.of("abuse", new Value.YesNo(true))));
   }
 
   @Test

@@ -17,9 +17,15 @@ import org.candour.application.Casework;
 import org.candour.application.calendar.ClosureImpact;
 import org.candour.application.calendar.ClosureView;
 import org.candour.application.calendar.DeadlineRecalculator;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.CalendarCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.request.PolicyTextService;
@@ -86,15 +92,16 @@ class ClosureDaysTest {
       return at;
     }
 
-    static Command.Appoint appointment(String person, Holding what) {
-      return new Command.Appoint(
+    static AppointmentCommand.Appoint appointment(String person, Holding what) {
+      return new AppointmentCommand.Appoint(
           new PersonId(person), "council", what, TODAY, Optional.empty(), Map.of());
     }
 
     void knows(String person, Holding what) {
-      for (Command.OnPeople command :
+      for (PeopleCommand command :
           List.of(
-              new Command.NamePerson(new PersonId(person), person), appointment(person, what))) {
+              new PersonCommand.NamePerson(new PersonId(person), person),
+              appointment(person, what))) {
         done(casework().people().execute(who("ann"), command, CommandOptions.now()));
       }
     }
@@ -112,8 +119,8 @@ class ClosureDaysTest {
     }
 
     String refer() {
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "rapid",
               "council",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -125,7 +132,7 @@ class ClosureDaysTest {
       return done(casework().closures().forecastImpact(who("ann"), closing(from, until)));
     }
 
-    ClosureView does(String person, Command.OnDays command) {
+    ClosureView does(String person, CalendarCommand command) {
       return done(casework().closures().execute(who(person), command, CommandOptions.now()));
     }
 
@@ -187,8 +194,8 @@ class ClosureDaysTest {
     }
   }
 
-  private static Command.CloseDays closing(LocalDate from, LocalDate until) {
-    return new Command.CloseDays(from, until, "Staff training");
+  private static CalendarCommand.CloseDays closing(LocalDate from, LocalDate until) {
+    return new CalendarCommand.CloseDays(from, until, "Staff training");
   }
 
   private static <T> T done(Outcome<T> outcome) {
@@ -250,7 +257,7 @@ class ClosureDaysTest {
         at.casework().closures().forecastImpact(at.who("ben"), place).orElseThrow();
     assertTrue(foretold.opens());
     assertEquals(before, Office.after(between, foretold));
-    at.does("ann", new Command.OpenDays(place, "It is next month."));
+    at.does("ann", new CalendarCommand.OpenDays(place, "It is next month."));
     at.recalculate();
     assertEquals(before, at.rows());
     assertEquals(3, db.get(tx -> tx.partnerships().calendars(db.here())).size());
@@ -269,8 +276,9 @@ class ClosureDaysTest {
     ClosureView asked = at.does("ann", closing(snow, snow));
     assertEquals(State.TO_CLOSE, asked.closures().all().get(0).state());
     assertEquals(0, at.recalculate());
-    Command.AnswerDays yes =
-        new Command.AnswerDays(asked.closures().all().get(0).place(), true, Optional.empty());
+    CalendarCommand.AnswerDays yes =
+        new CalendarCommand.AnswerDays(
+            asked.closures().all().get(0).place(), true, Optional.empty());
     assertEquals(
         List.of("You entered it yourself, so you cannot be the second person."),
         refused(at.casework().closures().execute(at.who("ann"), yes, CommandOptions.now())));
@@ -284,7 +292,7 @@ class ClosureDaysTest {
   void it_is_by_the_business_unit_and_others_see_only_what_counts(TestStore db) {
     Office at = Office.staffed(db);
     at.refer();
-    Command.CloseDays ahead = closing(TODAY.plusDays(2), TODAY.plusDays(2));
+    CalendarCommand.CloseDays ahead = closing(TODAY.plusDays(2), TODAY.plusDays(2));
     for (Outcome<?> outcome :
         List.of(
             at.casework().closures().execute(at.who("dan"), ahead, CommandOptions.now()),
@@ -319,7 +327,7 @@ class ClosureDaysTest {
             .execute(
                 at.who("ben"),
                 reference,
-                new Command.DeclareConflict(new PersonId("ann"), "A cousin."),
+                new AccessCommand.DeclareConflict(new PersonId("ann"), "A cousin."),
                 CommandOptions.now()));
     ClosureImpact foretold = at.forecast(TODAY.plusDays(2), TODAY.plusDays(2));
     assertEquals(List.of(), foretold.moved());
@@ -339,7 +347,7 @@ class ClosureDaysTest {
             .execute(
                 at.who("ann"),
                 row.reference(),
-                new Command.RecordFacts(Map.of("died", new Value.YesNo(true))),
+                new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))),
                 CommandOptions.now()));
     assertFalse(db.asked(tx -> tx.cases().lock(db.here(), row)), "somebody wrote in it");
     assertEquals(0, at.recalculate(), "by the calendar that holds");

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
-import org.candour.application.command.Command.OnPolicy;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.policy.DraftView;
@@ -46,7 +46,7 @@ class DraftRepositoryTest {
   private static InitialAppointmentService.First runs(String id) {
     return new InitialAppointmentService.First(
         id,
-        new Command.Appoint(
+        new AppointmentCommand.Appoint(
             new PersonId(id),
             "council",
             new HoldsPost("manager"),
@@ -55,19 +55,19 @@ class DraftRepositoryTest {
             Map.of()));
   }
 
-  private static Outcome<DraftView> does(TestStore db, TenantUser who, OnPolicy command) {
+  private static Outcome<DraftView> does(TestStore db, TenantUser who, PolicyDraftCommand command) {
     return casework(db).drafts().execute(who, command, CommandOptions.now());
   }
 
-  private static DraftView done(TestStore db, TenantUser who, OnPolicy command) {
+  private static DraftView done(TestStore db, TenantUser who, PolicyDraftCommand command) {
     Outcome<DraftView> outcome = does(db, who, command);
     return assertInstanceOf(Outcome.Done.class, outcome).now() instanceof DraftView draftView
         ? draftView
         : null;
   }
 
-  private static OnPolicy begin() {
-    return new Command.BeginDraft(Optional.empty(), Optional.empty());
+  private static PolicyDraftCommand begin() {
+    return new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty());
   }
 
   @Test
@@ -76,11 +76,11 @@ class DraftRepositoryTest {
     DraftView begun = done(db, ann, begin());
     String id = begun.draft().id();
     assertEquals("name: " + db.here(), begun.policy().text());
-    DraftView second = done(db, ann, new Command.ReviseDraft(id, 1, "name: New", ""));
+    DraftView second = done(db, ann, new PolicyDraftCommand.ReviseDraft(id, 1, "name: New", ""));
     assertEquals(2, second.draft().revision());
     assertEquals(
         second.policy(), casework(db).drafts().open(ann).orElseThrow().policy(), "read again");
-    DraftView undone = done(db, ann, new Command.UndoRevision(id, 2));
+    DraftView undone = done(db, ann, new PolicyDraftCommand.UndoRevision(id, 2));
     assertEquals(begun.policy(), undone.policy());
     assertEquals(3, undone.draft().revision());
   }
@@ -90,12 +90,13 @@ class DraftRepositoryTest {
     TenantUser ann = person(db, "ann");
     DraftView begun = done(db, ann, begin());
     String id = begun.draft().id();
-    done(db, ann, new Command.ReviseDraft(id, 1, "name: One", ""));
-    done(db, ann, new Command.ReviseDraft(id, 2, "name: Two", ""));
-    assertInstanceOf(Outcome.Changed.class, does(db, ann, new Command.UndoRevision(id, 2)));
-    Outcome<DraftView> overtaken = does(db, ann, new Command.UndoUpTo(id, 2, 2));
+    done(db, ann, new PolicyDraftCommand.ReviseDraft(id, 1, "name: One", ""));
+    done(db, ann, new PolicyDraftCommand.ReviseDraft(id, 2, "name: Two", ""));
+    assertInstanceOf(
+        Outcome.Changed.class, does(db, ann, new PolicyDraftCommand.UndoRevision(id, 2)));
+    Outcome<DraftView> overtaken = does(db, ann, new PolicyDraftCommand.UndoUpTo(id, 2, 2));
     assertInstanceOf(Outcome.Changed.class, overtaken, "there was another since");
-    assertEquals(begun.policy(), done(db, ann, new Command.UndoUpTo(id, 2, 3)).policy());
+    assertEquals(begun.policy(), done(db, ann, new PolicyDraftCommand.UndoUpTo(id, 2, 3)).policy());
   }
 
   @Test
@@ -103,8 +104,9 @@ class DraftRepositoryTest {
     TenantUser ann = person(db, "ann");
     TenantUser ben = person(db, "ben");
     String id = done(db, ann, begin()).draft().id();
-    done(db, ann, new Command.ReviseDraft(id, 1, "name: Of Ann", ""));
-    Outcome<DraftView> second = does(db, ben, new Command.ReviseDraft(id, 1, "name: Of Ben", ""));
+    done(db, ann, new PolicyDraftCommand.ReviseDraft(id, 1, "name: Of Ann", ""));
+    Outcome<DraftView> second =
+        does(db, ben, new PolicyDraftCommand.ReviseDraft(id, 1, "name: Of Ben", ""));
     DraftView shown =
         (DraftView) assertInstanceOf(Outcome.Changed.class, second, second.toString()).now();
     assertEquals("name: Of Ann", shown.clashes().get(0).newest());
@@ -117,9 +119,11 @@ class DraftRepositoryTest {
     TenantUser ann = person(db, "ann");
     String first = done(db, ann, begin()).draft().id();
     assertInstanceOf(Outcome.Refused.class, does(db, ann, begin()));
-    assertEquals(State.ASIDE, done(db, ann, new Command.SetDraftAside(first)).draft().state());
+    assertEquals(
+        State.ASIDE, done(db, ann, new PolicyDraftCommand.SetDraftAside(first)).draft().state());
     done(db, ann, begin());
-    assertInstanceOf(Outcome.Refused.class, does(db, ann, new Command.TakeUpDraft(first)));
+    assertInstanceOf(
+        Outcome.Refused.class, does(db, ann, new PolicyDraftCommand.TakeUpDraft(first)));
     assertEquals(2, casework(db).drafts().all(ann).size());
   }
 
@@ -127,10 +131,10 @@ class DraftRepositoryTest {
   void is_thrown_away_once_it_was_set_aside(TestStore db) {
     TenantUser ann = person(db, "ann");
     String draft = done(db, ann, begin()).draft().id();
-    OnPolicy away = new Command.ThrowAwayDrafts(Map.of(draft, 1));
+    PolicyDraftCommand away = new PolicyDraftCommand.ThrowAwayDrafts(Map.of(draft, 1));
     assertInstanceOf(Outcome.Refused.class, does(db, ann, away), "it is being written");
-    done(db, ann, new Command.SetDraftAside(draft));
-    OnPolicy old = new Command.ThrowAwayDrafts(Map.of(draft, 2));
+    done(db, ann, new PolicyDraftCommand.SetDraftAside(draft));
+    PolicyDraftCommand old = new PolicyDraftCommand.ThrowAwayDrafts(Map.of(draft, 2));
     assertInstanceOf(Outcome.Refused.class, does(db, ann, old), "somebody else wrote in it");
     assertEquals(draft, done(db, ann, away).draft().id());
     assertEquals(List.of(), casework(db).drafts().all(ann));
@@ -146,13 +150,13 @@ class DraftRepositoryTest {
     for (String text : List.of("", "name: " + db.here(), "name: New", "name: By hand")) {
       String draft = done(db, ann, begin()).draft().id();
       if (!text.isEmpty()) {
-        done(db, ann, new Command.ReviseDraft(draft, 1, "name: Other", ""));
-        OnPolicy write = new Command.ReviseDraft(draft, 2, text, "");
+        done(db, ann, new PolicyDraftCommand.ReviseDraft(draft, 1, "name: Other", ""));
+        PolicyDraftCommand write = new PolicyDraftCommand.ReviseDraft(draft, 2, text, "");
         Casework when = text.endsWith("hand") ? inAMinute : casework(db);
         assertInstanceOf(
             Outcome.Done.class, when.drafts().execute(ann, write, CommandOptions.now()));
       }
-      done(db, ann, new Command.SetDraftAside(draft));
+      done(db, ann, new PolicyDraftCommand.SetDraftAside(draft));
     }
     assertEquals(
         List.of(

@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.ReferenceDataCache;
@@ -63,8 +65,8 @@ class HowCasesEndTest {
 
   private static String refer(
       TestStore db, TenantUser who, CommandOptions terms, Map<String, Value> answers) {
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid",
             "council",
             Map.of(
@@ -104,7 +106,10 @@ class HowCasesEndTest {
     return casework(db)
         .cases()
         .execute(
-            who, reference, new Command.SetAside(instead, "Sent twice."), CommandOptions.now());
+            who,
+            reference,
+            new ReviewCommand.SetAside(instead, "Sent twice."),
+            CommandOptions.now());
   }
 
   @Test
@@ -150,8 +155,8 @@ class HowCasesEndTest {
         List.of("Look at a referral that began nothing"),
         due(db, who, lost).stream().map(ListRows.WorkRow::stepName).toList());
     assertTrue(due(db, who, lost).get(0).mine());
-    Command.OnCase anew =
-        new Command.OpenReview(
+    CaseCommand anew =
+        new ReviewCommand.OpenReview(
             "rapid", "council", Map.of(), Map.of("summary", new Value.Text("A fall.")));
     done(casework(db).cases().execute(who, lost, anew, CommandOptions.now()));
     assertTrue(

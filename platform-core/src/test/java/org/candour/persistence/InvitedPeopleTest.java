@@ -17,9 +17,13 @@ import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.audittrail.PeopleHistory;
 import org.candour.application.audittrail.RefusedCommandView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.InvitationCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.crypto.Secret;
 import org.candour.application.mail.MailOutbox;
@@ -36,7 +40,7 @@ import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.NominatedGroupFixture;
@@ -72,7 +76,7 @@ class InvitedPeopleTest {
       return new TenantUser(db.here(), ANN);
     }
 
-    Outcome<PeopleView> does(Command.OnPeople command) {
+    Outcome<PeopleView> does(PeopleCommand command) {
       return casework().people().execute(ann(), command, CommandOptions.now());
     }
 
@@ -150,8 +154,8 @@ class InvitedPeopleTest {
 
   /** Ann is the business unit. */
   private static Fixture begun(TestStore db) {
-    Command.Appoint runs =
-        new Command.Appoint(
+    AppointmentCommand.Appoint runs =
+        new AppointmentCommand.Appoint(
             ANN, "council", new HoldsPost("manager"), TODAY, Optional.empty(), Map.of());
     new InitialAppointmentService(
             db.store(), new ReferenceDataCache(new MemberCountRequirementsTest.Texts()), () -> NOW)
@@ -159,8 +163,9 @@ class InvitedPeopleTest {
     return new Fixture(db, NOW);
   }
 
-  private static Command.InvitePerson invite(String address, Holding what, boolean handOver) {
-    return new Command.InvitePerson(
+  private static InvitationCommand.InvitePerson invite(
+      String address, Holding what, boolean handOver) {
+    return new InvitationCommand.InvitePerson(
         "Ben Field",
         address,
         Optional.of("01632 960 001"),
@@ -205,7 +210,8 @@ class InvitedPeopleTest {
     PersonId waiting = place.waiting();
     done(
         place.does(
-            new Command.Appoint(waiting, "council", WORKS, TODAY, Optional.empty(), Map.of())));
+            new AppointmentCommand.Appoint(
+                waiting, "council", WORKS, TODAY, Optional.empty(), Map.of())));
     assertEquals("Ben Field", place.view().names().get(waiting.value()));
     assertEquals(Optional.empty(), place.caller(waiting));
     assertEquals(1, db.get(tx -> tx.appointments().all(db.here())).size(), "Ann's alone");
@@ -265,7 +271,7 @@ class InvitedPeopleTest {
     void was_replaced_expired_or_withdrawn_is_told_why(TestStore db) {
       Fixture place = begun(db);
       Secret first = place.invited(WORKS);
-      done(place.does(new Command.InviteAgain(place.waiting(), false)));
+      done(place.does(new InvitationCommand.InviteAgain(place.waiting(), false)));
       Secret second = link(place.mails().get(0));
       assertEquals(InvitationAcceptance.LinkStatus.REPLACED, place.linkStatus(first));
       refused(place.acceptInvitation(BEN, first));
@@ -275,10 +281,10 @@ class InvitedPeopleTest {
       assertEquals(InvitationAcceptance.LinkStatus.ENDED, late.linkStatus(second));
       refused(late.acceptInvitation(BEN, second));
       PersonId waiting = place.waiting();
-      done(place.does(new Command.WithdrawInvitation(waiting)));
+      done(place.does(new InvitationCommand.WithdrawInvitation(waiting)));
       assertEquals(InvitationAcceptance.LinkStatus.WITHDRAWN, place.linkStatus(second));
       refused(place.acceptInvitation(BEN, second));
-      refused(place.does(new Command.InviteAgain(waiting, false)));
+      refused(place.does(new InvitationCommand.InviteAgain(waiting, false)));
       assertFalse(place.view().roster().people().contains(waiting));
       assertEquals(Optional.empty(), place.caller(BEN));
     }
@@ -350,7 +356,7 @@ class InvitedPeopleTest {
       assertThat(refused(later.acceptInvitation(EVE, verified(STRANGER), link)))
           .contains("has ended");
 
-      done(later.does(new Command.ConfirmAccount(request)));
+      done(later.does(new InvitationCommand.ConfirmAccount(request)));
 
       assertThat(later.caller(BEN).orElseThrow().capacities()).containsExactly("Lay member");
       PeopleHistory history = later.history();
@@ -371,7 +377,9 @@ class InvitedPeopleTest {
     @Test
     void is_waiting_is_reported_to_the_business_unit_without_personal_text(TestStore db) {
       Fixture place = begun(db);
-      done(place.does(new Command.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
+      done(
+          place.does(
+              new PersonCommand.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
       Secret link = place.invited(WORKS);
       place.requests(BEN, OTHER, link);
       place.requests(EVE, STRANGER, link);
@@ -393,7 +401,8 @@ class InvitedPeopleTest {
 
       assertThat(place.caller(BEN)).isPresent();
       assertThat(place.view().roster().pendingAccounts()).isEmpty();
-      assertThat(refused(place.does(new Command.ConfirmAccount(stranger)))).contains(NOT_WAITING);
+      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(stranger))))
+          .contains(NOT_WAITING);
       assertThat(place.caller(EVE)).isEmpty();
     }
 
@@ -403,13 +412,14 @@ class InvitedPeopleTest {
       Secret forwarded = place.invited(WORKS);
       long stranger = place.requests(EVE, STRANGER, forwarded);
 
-      done(place.does(new Command.DeclineAccount(stranger, false)));
+      done(place.does(new InvitationCommand.DeclineAccount(stranger, false)));
 
       assertThat(place.linkStatus(EVE, forwarded))
           .isEqualTo(InvitationAcceptance.LinkStatus.DECLINED);
       refused(place.acceptInvitation(EVE, verified(STRANGER), forwarded));
       refused(place.acceptInvitation(new PersonId("another"), verified(STRANGER), forwarded));
-      assertThat(refused(place.does(new Command.ConfirmAccount(stranger)))).contains(NOT_WAITING);
+      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(stranger))))
+          .contains(NOT_WAITING);
       RenderedMail mail = place.mails().get(0);
       assertThat(mail.address()).isEqualTo("ben@example.org");
       done(place.acceptInvitation(BEN, link(mail)));
@@ -422,9 +432,11 @@ class InvitedPeopleTest {
       Fixture place = begun(db);
       Secret link = place.invited(WORKS);
       long invitee = place.requests(BEN, OTHER, link);
-      done(place.does(new Command.DeclineAccount(place.requests(EVE, STRANGER, link), false)));
+      done(
+          place.does(
+              new InvitationCommand.DeclineAccount(place.requests(EVE, STRANGER, link), false)));
 
-      done(place.does(new Command.ConfirmAccount(invitee)));
+      done(place.does(new InvitationCommand.ConfirmAccount(invitee)));
 
       assertThat(place.caller(BEN)).isPresent();
       assertThat(place.caller(EVE)).isEmpty();
@@ -439,7 +451,7 @@ class InvitedPeopleTest {
               .map(
                   request ->
                       CompletableFuture.supplyAsync(
-                          () -> place.does(new Command.ConfirmAccount(request))))
+                          () -> place.does(new InvitationCommand.ConfirmAccount(request))))
               .toList();
 
       assertThat(decisions.stream().map(CompletableFuture::join))
@@ -465,21 +477,26 @@ class InvitedPeopleTest {
       Fixture place = begun(db);
       Secret link = place.invited(WORKS);
       long request = place.requests(BEN, OTHER, link);
-      done(place.does(new Command.WithdrawInvitation(place.waiting())));
-      assertThat(refused(place.does(new Command.ConfirmAccount(request)))).contains(NOT_WAITING);
-      assertThat(refused(place.does(new Command.DeclineAccount(1, false)))).contains(NOT_WAITING);
+      done(place.does(new InvitationCommand.WithdrawInvitation(place.waiting())));
+      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(request))))
+          .contains(NOT_WAITING);
+      assertThat(refused(place.does(new InvitationCommand.DeclineAccount(1, false))))
+          .contains(NOT_WAITING);
       assertThat(place.linkStatus(BEN, link)).isEqualTo(InvitationAcceptance.LinkStatus.WITHDRAWN);
     }
 
     @Test
     void is_the_confirming_users_own_cannot_be_confirmed(TestStore db) {
       Fixture place = begun(db);
-      done(place.does(new Command.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
+      done(
+          place.does(
+              new PersonCommand.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
       Secret link = place.invited(WORKS);
       long annsSecond = place.requests(new PersonId("ann-2"), "ANN@example.org", link);
-      Command.ConfirmAccount eves = new Command.ConfirmAccount(place.requests(EVE, STRANGER, link));
+      InvitationCommand.ConfirmAccount eves =
+          new InvitationCommand.ConfirmAccount(place.requests(EVE, STRANGER, link));
       TenantUser eve = new TenantUser(db.here(), EVE);
-      assertThat(refused(place.does(new Command.ConfirmAccount(annsSecond))))
+      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(annsSecond))))
           .contains("your own account");
       assertThat(place.casework().people().execute(eve, eves, CommandOptions.now()))
           .isInstanceOf(Outcome.NotFound.class);
@@ -497,8 +514,10 @@ class InvitedPeopleTest {
       long request = place.requests(BEN, OTHER, place.invited(WORKS));
       appointEve(place, WORKS);
       TenantUser eve = new TenantUser(db.here(), EVE);
-      for (Command.OnPeople decision :
-          List.of(new Command.ConfirmAccount(request), new Command.DeclineAccount(request, true))) {
+      for (PeopleCommand decision :
+          List.of(
+              new InvitationCommand.ConfirmAccount(request),
+              new InvitationCommand.DeclineAccount(request, true))) {
         assertThat(refused(place.casework().people().execute(eve, decision, CommandOptions.now())))
             .contains("Only the business unit");
       }
@@ -514,15 +533,15 @@ class InvitedPeopleTest {
       assertThat(history.stored())
           .extracting(entry -> entry.content().utf8())
           .noneMatch(json -> json.contains("elsewhere") || json.contains("Benjamin"));
-      List<Command.Erase.Answer> stored =
+      List<ErasureCommand.Erase.Answer> stored =
           PersonRecords.in(history.entries()).entries().get(place.waiting()).stream()
               .filter(entry -> entry.place() == request)
               .flatMap(entry -> RetentionStatus.personal(entry).stream())
-              .map(value -> new Command.Erase.Answer(value.place(), value.field()))
+              .map(value -> new ErasureCommand.Erase.Answer(value.place(), value.field()))
               .toList();
       assertThat(stored).hasSize(2);
 
-      Command.Erase erase = new Command.Erase(stored, "She asked for it.");
+      ErasureCommand.Erase erase = new ErasureCommand.Erase(stored, "She asked for it.");
       done(
           place
               .casework()
@@ -537,9 +556,11 @@ class InvitedPeopleTest {
     }
 
     private void appointEve(Fixture place, Holding role) {
-      done(place.does(new Command.NamePerson(EVE, "Eve Frost", Optional.empty())));
+      done(place.does(new PersonCommand.NamePerson(EVE, "Eve Frost", Optional.empty())));
       done(
-          place.does(new Command.Appoint(EVE, "council", role, TODAY, Optional.empty(), Map.of())));
+          place.does(
+              new AppointmentCommand.Appoint(
+                  EVE, "council", role, TODAY, Optional.empty(), Map.of())));
     }
   }
 
@@ -561,11 +582,15 @@ class InvitedPeopleTest {
       assertTrue(
           refused(place.does(invite("BEN@example.org", WORKS, false)))
               .contains("Ben Field was invited by this address on 14 January 2026."));
-      done(place.does(new Command.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
+      done(
+          place.does(
+              new PersonCommand.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
       assertTrue(
           refused(place.does(invite("ann@example.org", WORKS, false)))
               .contains("Ann Carter has this address."));
-      done(place.does(new Command.NamePerson(EVE, "Eve Lane", Optional.of("eve@example.org"))));
+      done(
+          place.does(
+              new PersonCommand.NamePerson(EVE, "Eve Lane", Optional.of("eve@example.org"))));
       assertTrue(
           refused(place.does(invite("eve@example.org", WORKS, false)))
               .contains("Eve Lane, who has left, had this address."));
@@ -576,9 +601,9 @@ class InvitedPeopleTest {
   void has_their_seat_reserved(TestStore db) {
     Fixture place = begun(db);
     place.invited(NominatedGroupFixture.LAY);
-    done(place.does(new Command.NamePerson(EVE, "Eve Lane")));
-    Command.Appoint same =
-        new Command.Appoint(
+    done(place.does(new PersonCommand.NamePerson(EVE, "Eve Lane")));
+    AppointmentCommand.Appoint same =
+        new AppointmentCommand.Appoint(
             EVE,
             "council",
             NominatedGroupFixture.LAY,
@@ -586,7 +611,7 @@ class InvitedPeopleTest {
             Optional.empty(),
             Map.of(NominatedGroupFixture.INTEREST, new Value.YesNo(false)));
     assertTrue(refused(place.does(same)).contains("is full"));
-    done(place.does(new Command.WithdrawInvitation(place.waiting())));
+    done(place.does(new InvitationCommand.WithdrawInvitation(place.waiting())));
     done(place.does(same));
   }
 
@@ -602,7 +627,7 @@ class InvitedPeopleTest {
             .id();
     done(
         place.does(
-            new Command.EndAppointment(
+            new AppointmentCommand.EndAppointment(
                 held, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty())));
     assertEquals(Optional.empty(), place.caller(BEN));
     Fixture later = place.after(Duration.ofDays(9));
@@ -618,8 +643,8 @@ class InvitedPeopleTest {
     Fixture place = begun(db);
     done(place.acceptInvitation(BEN, place.invited(WORKS)));
     CoverPeriod cover = new CoverPeriod(ANN, TODAY, TODAY.plusDays(5));
-    Command.SayHowToReach sayHowToReach =
-        new Command.SayHowToReach(BEN, Optional.of("07700 900 982"), Optional.of(cover));
+    PersonCommand.SayHowToReach sayHowToReach =
+        new PersonCommand.SayHowToReach(BEN, Optional.of("07700 900 982"), Optional.of(cover));
     PeopleView view =
         done(
             place
@@ -634,7 +659,7 @@ class InvitedPeopleTest {
                     .people()
                     .execute(
                         new TenantUser(db.here(), BEN),
-                        new Command.SayHowToReach(ANN, Optional.empty(), Optional.empty()),
+                        new PersonCommand.SayHowToReach(ANN, Optional.empty(), Optional.empty()),
                         CommandOptions.now()))
             .contains("kept by its business unit"),
         "of themself alone");
@@ -645,14 +670,16 @@ class InvitedPeopleTest {
     for (String personal : List.of("Field", "ben@", "07700", "01632", "2026-01-19")) {
       assertFalse(bytes.contains(personal), personal);
     }
-    List<Command.Erase.Answer> all =
+    List<ErasureCommand.Erase.Answer> all =
         place.casework().record().ofPartnership(place.ann()).orElseThrow().entries().stream()
             .filter(entry -> entry.place() > 2)
             .flatMap(
                 entry ->
                     entry.what().answers().entrySet().stream()
                         .filter(answer -> answer.getValue() instanceof Value.Personal)
-                        .map(answer -> new Command.Erase.Answer(entry.place(), answer.getKey())))
+                        .map(
+                            answer ->
+                                new ErasureCommand.Erase.Answer(entry.place(), answer.getKey())))
             .toList();
     assertEquals(7, all.size(), "name, address, telephone twice, and three parts of the cover");
     done(
@@ -661,7 +688,7 @@ class InvitedPeopleTest {
             .people()
             .execute(
                 place.ann(),
-                new Command.Erase(all, "He asked for it."),
+                new ErasureCommand.Erase(all, "He asked for it."),
                 CommandOptions.now().withVersionTag(view.tag())));
     assertEquals(new PersonRow(BEN, "Name erased"), row(db, BEN));
     assertFalse(db.get(tx -> tx.appointments().people(db.here())).toString().contains("Field"));
@@ -688,14 +715,14 @@ class InvitedPeopleTest {
                 assertTrue(
                     refused(
                             place.does(
-                                new Command.SayHowToReach(
+                                new PersonCommand.SayHowToReach(
                                     BEN, Optional.empty(), Optional.of(cover))))
                         .contains(says),
                     says));
     assertTrue(
         refused(
                 place.does(
-                    new Command.SayHowToReach(BEN, Optional.of("ring me"), Optional.empty())))
+                    new PersonCommand.SayHowToReach(BEN, Optional.of("ring me"), Optional.empty())))
             .contains("telephone number"));
   }
 }

@@ -12,9 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AttendanceCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.request.ReferenceDataCache;
@@ -23,9 +29,9 @@ import org.candour.application.store.PersonRow;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.AttendanceCorrected;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
@@ -88,11 +94,11 @@ class LateAttendanceCorrectionTest {
       appoint(post, agency, "post", Optional.of(post));
     }
 
-    void onCase(String person, String reference, Command.OnCase command) {
+    void onCase(String person, String reference, CaseCommand command) {
       done(casework().cases().execute(who(person), reference, command, CommandOptions.now()));
     }
 
-    MeetingView execute(String meeting, CommandOptions terms, Command.OnMeeting command) {
+    MeetingView execute(String meeting, CommandOptions terms, MeetingCommand command) {
       return done(casework().meetings().execute(who("manager"), "panel", meeting, command, terms));
     }
   }
@@ -120,7 +126,7 @@ class LateAttendanceCorrectionTest {
               .execute(
                   meeting,
                   CommandOptions.now(),
-                  new Command.ListItem(reference, "review-1", "what-next"))
+                  new AgendaCommand.ListItem(reference, "review-1", "what-next"))
               .standing()
               .items()
               .get(0)
@@ -133,12 +139,12 @@ class LateAttendanceCorrectionTest {
             arrives(member, AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
       }
       begins.execute(
-          meeting, CommandOptions.now(), new Command.TakeChair(new PersonId("director")));
+          meeting, CommandOptions.now(), new AttendanceCommand.TakeChair(new PersonId("director")));
       PanelFixture decides = before.minutes(30);
       decides.execute(
           meeting,
           CommandOptions.now(),
-          new Command.DecideItem(
+          new AgendaCommand.DecideItem(
               item,
               "review",
               Map.of("reasons", new Value.Text("It was serious.")),
@@ -151,8 +157,8 @@ class LateAttendanceCorrectionTest {
     }
 
     static String referred(PanelFixture at) {
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "rapid",
               "police",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -161,15 +167,14 @@ class LateAttendanceCorrectionTest {
           done(at.casework().cases().refer(at.who("officer"), referral, CommandOptions.now()))
               .reference();
       at.onCase("manager", reference, done("request", Optional.empty(), Optional.empty()));
-      at.onCase("manager", reference, new Command.NameAgencies("review-1", Set.of("police")));
+      at.onCase("manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
       at.onCase(
           "officer", reference, done("returns", Optional.of("police"), Optional.of("return")));
       return reference;
     }
 
-    private static Command.OnCase done(
-        String step, Optional<String> agency, Optional<String> answer) {
-      return new Command.DoStep("review-1", step, agency, answer, Map.of());
+    private static CaseCommand done(String step, Optional<String> agency, Optional<String> answer) {
+      return new ProgressCommand.DoStep("review-1", step, agency, answer, Map.of());
     }
 
     private static Vote aye(String person, String seat) {
@@ -183,20 +188,22 @@ class LateAttendanceCorrectionTest {
     /** Reports the corrected attendance at eleven. */
     MeetingView correctAttendance(int since, AttendanceClass as, MeetingMode mode) {
       return at.execute(
-          meeting, report(since), new Command.AttendOtherwise(arrives("nurse", as, mode)));
+          meeting,
+          report(since),
+          new AttendanceCommand.AttendOtherwise(arrives("nurse", as, mode)));
     }
 
     Optional<String> outcome(Casework casework, String person) {
       MeetingView view = casework.meetings().view(at.who(person), "panel", meeting).orElseThrow();
       assertEquals(
           view.standing().items().get(0).concluded().equals(Optional.of("review")),
-          view.history().stream().anyMatch(e -> e.what() instanceof JournalEvent.ItemConcluded));
+          view.history().stream().anyMatch(e -> e.what() instanceof AgendaEvent.ItemConcluded));
       return view.standing().items().get(0).concluded();
     }
 
     /** Reports, as this person, that the nurse left. */
     Outcome<MeetingView> by(String person, CommandOptions report) {
-      Command.OnMeeting left = new Command.Depart(new PersonId("nurse"));
+      MeetingCommand left = new AttendanceCommand.Depart(new PersonId("nurse"));
       return at.casework().meetings().execute(at.who(person), "panel", meeting, left, report);
     }
 
@@ -226,8 +233,9 @@ class LateAttendanceCorrectionTest {
     }
   }
 
-  private static Command.Arrive arrives(String person, AttendanceClass as, MeetingMode mode) {
-    return new Command.Arrive(new PersonId(person), as, mode, Optional.empty());
+  private static AttendanceCommand.Arrive arrives(
+      String person, AttendanceClass as, MeetingMode mode) {
+    return new AttendanceCommand.Arrive(new PersonId(person), as, mode, Optional.empty());
   }
 
   static <T> T done(Outcome<T> outcome) {

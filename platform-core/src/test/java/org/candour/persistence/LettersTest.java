@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.letters.LetterKind;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.ReadKind;
@@ -42,7 +42,7 @@ class LettersTest {
         .onCase(
             "manager",
             decided.reference(),
-            new Command.RecordFacts(Map.of("name", new Value.Text("Zoë O’Brien"))));
+            new ReviewCommand.RecordFacts(Map.of("name", new Value.Text("Zoë O’Brien"))));
     return decided;
   }
 

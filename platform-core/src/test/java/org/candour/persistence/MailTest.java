@@ -15,9 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.ActionCommand;
+import org.candour.application.command.AgencyCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MailCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.application.mail.MailFailure;
 import org.candour.application.mail.MailOutbox;
 import org.candour.application.mail.MailView;
@@ -56,8 +62,8 @@ class MailTest {
   }
 
   private static String referred(PanelFixture at, Instant when) {
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid",
             "police",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -150,14 +156,15 @@ class MailTest {
     panel.onCase(
         "manager",
         reference,
-        new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+        new ProgressCommand.DoStep(
+            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
     done(
         casework(panel, NOW)
             .access()
             .execute(
                 panel.who("manager"),
                 reference,
-                new Command.DeclareConflict(new PersonId("director"), "An aunt."),
+                new AccessCommand.DeclareConflict(new PersonId("director"), "An aunt."),
                 CommandOptions.now()));
     assertEquals(List.of(), sent(panel, minutes(3)));
   }
@@ -171,8 +178,10 @@ class MailTest {
     panel.onCase(
         "manager",
         reference,
-        new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
-    panel.onCase("manager", reference, new Command.NameAgencies("review-1", Set.of("police")));
+        new ProgressCommand.DoStep(
+            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+    panel.onCase(
+        "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
     assertEquals(
         List.of(
             "officer: This is yours now: Return what you hold. Case "
@@ -190,11 +199,12 @@ class MailTest {
     panel.onCase(
         "manager",
         reference,
-        new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+        new ProgressCommand.DoStep(
+            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
     panel.onCase(
         "manager",
         reference,
-        new Command.AskAgencies(
+        new AgencyCommand.AskAgencies(
             "review-1",
             "returns",
             Set.of("police"),
@@ -212,7 +222,7 @@ class MailTest {
             .execute(
                 panel.who("manager"),
                 reference,
-                new Command.RemindAgencies("review-1", "returns", Set.of("police")),
+                new AgencyCommand.RemindAgencies("review-1", "returns", Set.of("police")),
                 CommandOptions.now()));
     assertEquals(
         List.of("officer: You are reminded of this" + line), lines(sent(panel, minutes(13))));
@@ -247,9 +257,11 @@ class MailTest {
     panel.onCase(
         "manager",
         reference,
-        new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+        new ProgressCommand.DoStep(
+            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
     sent(panel, minutes(3));
-    panel.onCase("manager", reference, new Command.NameAgencies("review-1", Set.of("police")));
+    panel.onCase(
+        "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
     return lines(sent(panel, minutes(3)));
   }
 
@@ -261,7 +273,8 @@ class MailTest {
             panel
                 .casework()
                 .mail()
-                .execute(panel.who("manager"), new Command.ChooseMail(true), CommandOptions.now()));
+                .execute(
+                    panel.who("manager"), new MailCommand.ChooseMail(true), CommandOptions.now()));
     assertTrue(chosen.daily());
     referred(panel, NOW);
     assertEquals(List.of(), sent(panel, minutes(60)));
@@ -319,7 +332,7 @@ class MailTest {
       assertEquals(MailFailure.REFUSED, failed.why());
       assertTrue(view.unreached().stream().anyMatch(unreached -> unreached.name().equals("nurse")));
 
-      Command.SendAgain again = new Command.SendAgain(failed.mail());
+      MailCommand.SendAgain again = new MailCommand.SendAgain(failed.mail());
       assertInstanceOf(
           Outcome.Refused.class,
           casework.mail().execute(panel.who("director"), again, CommandOptions.now()));
@@ -349,8 +362,10 @@ class MailTest {
     panel.onCase(
         "manager",
         reference,
-        new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
-    panel.onCase("manager", reference, new Command.NameAgencies("review-1", Set.of("police")));
+        new ProgressCommand.DoStep(
+            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+    panel.onCase(
+        "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
     sent(panel, minutes(3));
     // due by Tuesday 27 January
     for (String day : List.of("2026-01-22", "2026-01-24", "2026-01-23", "2026-01-26")) {
@@ -389,13 +404,13 @@ class MailTest {
     panel.onCase(
         "manager",
         reference,
-        new Command.AgreeActions(
+        new ActionCommand.AgreeActions(
             "review-1",
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             List.of(
-                new Command.AgreeActions.Agreed(
+                new ActionCommand.AgreeActions.Agreed(
                     "Tell Alex.", "icb", Optional.empty(), LocalDate.of(2026, 1, 27)))));
     String due = ": Action 1. Case " + reference + ". Due by 27 January 2026.";
     assertEquals(List.of("clerk: This is yours now" + due), lines(sent(panel, minutes(3))));
@@ -421,7 +436,7 @@ class MailTest {
             .execute(
                 panel.who("manager"),
                 reference,
-                new Command.RemindActions(Set.of("action-1")),
+                new ActionCommand.RemindActions(Set.of("action-1")),
                 CommandOptions.now()));
     assertEquals(
         List.of(
@@ -461,17 +476,18 @@ class MailTest {
     panel.execute(
         meeting,
         CommandOptions.now(),
-        new Command.MoveMeeting(new AtInstant(starts.start().plusSeconds(3600))));
+        new ScheduleCommand.MoveMeeting(new AtInstant(starts.start().plusSeconds(3600))));
     panel.execute(
         meeting,
         CommandOptions.now(),
-        new Command.MoveMeeting(new AtInstant(starts.start().plusSeconds(7200))));
+        new ScheduleCommand.MoveMeeting(new AtInstant(starts.start().plusSeconds(7200))));
     List<RenderedMail> moved = sent(panel, minutes(3));
     assertEquals(1, moved.size(), "the last says it");
     assertEquals(2, moved.get(0).invitation().orElseThrow().number());
     assertEquals(first.uid(), moved.get(0).invitation().orElseThrow().uid());
 
-    panel.execute(meeting, CommandOptions.now(), new Command.CallOffMeeting("The chair is ill."));
+    panel.execute(
+        meeting, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("The chair is ill."));
     List<RenderedMail> off = sent(panel, minutes(3));
     assertTrue(off.get(0).invitation().orElseThrow().calledOff());
     assertFalse(off.toString().contains("ill."));

@@ -10,9 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.returns.PendingReturnApproval;
@@ -41,8 +46,8 @@ class ManagerReturnApprovalTest {
               db.store(),
               new ReferenceDataCache(new StubPolicyTextService(Northshire.withReturnApproval())),
               () -> TestStore.NOW);
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "rapid",
               "police",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -52,8 +57,9 @@ class ManagerReturnApprovalTest {
               .reference();
       Fixture asked = new Fixture(db, casework, reference);
       asked.unit(
-          new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
-      asked.unit(new Command.NameAgencies("review-1", Set.of("police")));
+          new ProgressCommand.DoStep(
+              "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+      asked.unit(new AgencyCommand.NameAgencies("review-1", Set.of("police")));
       for (String person : List.of("officer", "sergeant")) {
         done(
             casework
@@ -61,13 +67,13 @@ class ManagerReturnApprovalTest {
                 .execute(
                     asked.who("manager"),
                     reference,
-                    new Command.TakePart(new PersonId(person), "police", false),
+                    new AccessCommand.TakePart(new PersonId(person), "police", false),
                     CommandOptions.now()));
       }
       done(
           asked.execute(
               "officer",
-              new Command.SaveReturn(
+              new ReturnCommand.SaveReturn(
                   "review-1",
                   "returns",
                   "police",
@@ -76,7 +82,7 @@ class ManagerReturnApprovalTest {
       return asked;
     }
 
-    private void unit(Command.OnCase command) {
+    private void unit(CaseCommand command) {
       done(casework.cases().execute(who("manager"), reference, command, CommandOptions.now()));
     }
 
@@ -84,14 +90,14 @@ class ManagerReturnApprovalTest {
       return new TenantUser(db.here(), new PersonId(person));
     }
 
-    Outcome<ReturnLocator> execute(String person, Command.OnReturn command) {
+    Outcome<ReturnLocator> execute(String person, ReturnCommand command) {
       return casework.returns().execute(who(person), reference, command, CommandOptions.now());
     }
 
     Outcome<ReturnLocator> requestApproval(String person, String manager) {
       return execute(
           person,
-          new Command.AskForWord(
+          new ReturnCommand.AskForWord(
               "review-1",
               "returns",
               "police",
@@ -103,7 +109,7 @@ class ManagerReturnApprovalTest {
     Outcome<ReturnLocator> sends(String person) {
       return execute(
           person,
-          new Command.SendReturn(
+          new ReturnCommand.SendReturn(
               "review-1",
               "returns",
               "police",
@@ -159,8 +165,8 @@ class ManagerReturnApprovalTest {
   void is_returned_to_its_author_with_a_comment(TestStore db) {
     Fixture asked = Fixture.on(db);
     done(asked.requestApproval("officer", "sergeant"));
-    Command.OnReturn back =
-        new Command.HandBackReturn("review-1", "returns", "police", "Say when.");
+    ReturnCommand back =
+        new ReturnCommand.HandBackReturn("review-1", "returns", "police", "Say when.");
     refusals(asked.execute("officer", back));
     done(asked.execute("sergeant", back));
     assertEquals(
@@ -179,7 +185,7 @@ class ManagerReturnApprovalTest {
     done(
         asked.execute(
             "officer",
-            new Command.SaveReturn(
+            new ReturnCommand.SaveReturn(
                 "review-1",
                 "returns",
                 "police",

@@ -9,8 +9,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.NewMeetingCommand;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.time.AtInstant;
@@ -33,8 +35,8 @@ class MeetingCalledOffTest {
             .meetings()
             .call(
                 panel.who("manager"),
-                new Command.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
-                new Command.ListItem(reference, "review-1", "what-next"),
+                new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
+                new AgendaCommand.ListItem(reference, "review-1", "what-next"),
                 CommandOptions.now()));
   }
 
@@ -58,7 +60,8 @@ class MeetingCalledOffTest {
     String meeting = called(panel, reference, SET).standing().meeting();
     assertEquals(1, view(panel, reference).meetings().size());
 
-    panel.execute(meeting, CommandOptions.now(), new Command.CallOffMeeting("Nobody can come."));
+    panel.execute(
+        meeting, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("Nobody can come."));
 
     assertEquals(Optional.empty(), planned(panel, reference));
     assertEquals(List.of(), view(panel, reference).meetings());
@@ -76,7 +79,8 @@ class MeetingCalledOffTest {
     String first = called(panel, reference, SET).standing().meeting();
     called(panel, reference, OTHER);
 
-    panel.execute(first, CommandOptions.now(), new Command.CallOffMeeting("Nobody can come."));
+    panel.execute(
+        first, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("Nobody can come."));
 
     assertEquals(Optional.of(OTHER), planned(panel, reference));
   }

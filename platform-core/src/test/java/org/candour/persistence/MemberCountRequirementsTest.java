@@ -27,9 +27,12 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.audittrail.PeopleHistory;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.journal.RefusalEntry;
 import org.candour.application.people.InitialAppointmentService;
@@ -45,7 +48,7 @@ import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -98,12 +101,13 @@ class MemberCountRequirementsTest {
         db.store(), new ReferenceDataCache(new Texts()), () -> TestStore.NOW);
   }
 
-  private static Command.Appoint appointment(
+  private static AppointmentCommand.Appoint appointment(
       PersonId person, Holding what, Map<String, Value> declared) {
-    return new Command.Appoint(person, "council", what, TODAY, Optional.empty(), declared);
+    return new AppointmentCommand.Appoint(
+        person, "council", what, TODAY, Optional.empty(), declared);
   }
 
-  private static Command.Appoint lay(PersonId person) {
+  private static AppointmentCommand.Appoint lay(PersonId person) {
     return appointment(
         person,
         NominatedGroupFixture.LAY,
@@ -120,9 +124,9 @@ class MemberCountRequirementsTest {
     return new TenantUser(db.here(), ANN);
   }
 
-  private static PeopleView does(TestStore db, TenantUser who, Command.OnPeople... commands) {
+  private static PeopleView does(TestStore db, TenantUser who, PeopleCommand... commands) {
     PeopleView last = casework(db).people().view(who, Optional.empty()).orElseThrow();
-    for (Command.OnPeople command : commands) {
+    for (PeopleCommand command : commands) {
       last = done(casework(db).people().execute(who, command, CommandOptions.now()));
     }
     return last;
@@ -135,8 +139,8 @@ class MemberCountRequirementsTest {
     throw new AssertionError(outcome);
   }
 
-  private static Command.NamePerson named(PersonId person, String name) {
-    return new Command.NamePerson(person, name);
+  private static PersonCommand.NamePerson named(PersonId person, String name) {
+    return new PersonCommand.NamePerson(person, name);
   }
 
   private static List<StoredEntry> entries(TestStore db, TenantUser who) {
@@ -171,7 +175,7 @@ class MemberCountRequirementsTest {
     does(
         db,
         who,
-        new Command.EndAppointment(
+        new AppointmentCommand.EndAppointment(
             seat, Optional.empty(), AppointmentEnded.Because.OTHER, Optional.of("A long illness")));
     String bytes =
         entries(db, who).stream().map(e -> e.content().utf8()).collect(Collectors.joining());
@@ -215,7 +219,7 @@ class MemberCountRequirementsTest {
       does(
           db,
           who,
-          new Command.EndAppointment(
+          new AppointmentCommand.EndAppointment(
               view.roster().held().get(1).id(),
               Optional.empty(),
               AppointmentEnded.Because.LEFT,
@@ -262,13 +266,14 @@ class MemberCountRequirementsTest {
       TenantUser ben = new TenantUser(db.here(), BEN);
       Casework before = casework(db);
       List<Optional<String>> seen = new ArrayList<>();
-      for (Command.OnPeople command :
+      for (PeopleCommand command :
           List.of(
               named(BEN, "Ben Field"),
               lay(BEN),
               named(BEN, "Ben Hill"),
-              new Command.Erase(List.of(new Command.Erase.Answer(5, "name")), "He asked for it"),
-              new Command.WithdrawAppointment(4, "It was somebody else"))) {
+              new ErasureCommand.Erase(
+                  List.of(new ErasureCommand.Erase.Answer(5, "name")), "He asked for it"),
+              new AppointmentCommand.WithdrawAppointment(4, "It was somebody else"))) {
         does(db, ann, command);
         seen.add(before.partnerships().caller(ben).map(Caller::name));
       }
@@ -286,7 +291,7 @@ class MemberCountRequirementsTest {
       does(
           db,
           ann,
-          new Command.EndAppointment(
+          new AppointmentCommand.EndAppointment(
               last, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty()));
       assertTrue(before.partnerships().caller(ben).isEmpty());
     }
@@ -301,7 +306,7 @@ class MemberCountRequirementsTest {
       does(
           db,
           ann,
-          new Command.EndAppointment(
+          new AppointmentCommand.EndAppointment(
               view.roster().held().get(1).id(),
               Optional.empty(),
               AppointmentEnded.Because.LEFT,
@@ -320,7 +325,7 @@ class MemberCountRequirementsTest {
           db,
           ann,
           named(BEN, "Ben Field"),
-          new Command.Appoint(
+          new AppointmentCommand.Appoint(
               BEN,
               "council",
               NominatedGroupFixture.LAY,
@@ -344,8 +349,8 @@ class MemberCountRequirementsTest {
       assertInstanceOf(
           Outcome.NotFound.class,
           casework(db).people().execute(ben, named(BEN, "B"), CommandOptions.now()));
-      Command.Appoint before =
-          new Command.Appoint(
+      AppointmentCommand.Appoint before =
+          new AppointmentCommand.Appoint(
               BEN,
               "council",
               MANAGER,
@@ -412,7 +417,7 @@ class MemberCountRequirementsTest {
   void and_a_refusal_is_recorded_with_its_rule(TestStore db) {
     TenantUser ann = begun(db);
     does(db, ann, named(BEN, "Ben Field"));
-    Command.Appoint excluded =
+    AppointmentCommand.Appoint excluded =
         appointment(
             BEN,
             NominatedGroupFixture.LAY,
@@ -479,13 +484,16 @@ class MemberCountRequirementsTest {
     done(
         casework(db)
             .people()
-            .execute(ann, new Command.WithdrawAppointment(place, "Another person"), seen));
+            .execute(
+                ann, new AppointmentCommand.WithdrawAppointment(place, "Another person"), seen));
     assertEquals(1, db.get(tx -> tx.appointments().all(db.here())).size());
     assertEquals(List.of(), db.get(tx -> tx.appointments().of(db.here(), BEN)));
     assertFalse(db.get(tx -> tx.appointments().partnershipsOf(BEN)).contains(db.here()));
     assertInstanceOf(
         Outcome.Changed.class,
-        casework(db).people().execute(ann, new Command.WithdrawAppointment(place, ""), seen));
+        casework(db)
+            .people()
+            .execute(ann, new AppointmentCommand.WithdrawAppointment(place, ""), seen));
   }
 
   @Test
@@ -516,8 +524,8 @@ class MemberCountRequirementsTest {
 
     @Test
     void who_have_left_are_not_reappointed_on_restart(TestStore db) {
-      Command.Appoint ended =
-          new Command.Appoint(
+      AppointmentCommand.Appoint ended =
+          new AppointmentCommand.Appoint(
               ANN,
               "council",
               MANAGER,

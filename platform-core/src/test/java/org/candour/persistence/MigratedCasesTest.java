@@ -18,9 +18,11 @@ import org.candour.application.Casework;
 import org.candour.application.casemigration.CaseMigrationView;
 import org.candour.application.casemigration.DryRunService;
 import org.candour.application.casemigration.DryRunView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseMigrationCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.request.ReferenceDataCache;
@@ -32,7 +34,7 @@ import org.candour.application.store.StoredFramework;
 import org.candour.application.store.moves.DryRunRepository.TrialRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Northshire;
@@ -117,8 +119,8 @@ class MigratedCasesTest {
   private static List<String> referred(Service service, TenantUser who) {
     List<String> references = new ArrayList<>();
     for (int i = 0; i < CASES; i++) {
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "rapid",
               "council",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -133,7 +135,7 @@ class MigratedCasesTest {
 
   private static long moves(Service service, TenantUser who, String reference) {
     return service.casework().cases().view(who, reference).orElseThrow().history().stream()
-        .filter(entry -> entry.what() instanceof JournalEvent.GoesByVersion)
+        .filter(entry -> entry.what() instanceof CaseMigrationEvent.GoesByVersion)
         .count();
   }
 
@@ -142,7 +144,7 @@ class MigratedCasesTest {
     return service
         .casework()
         .moves()
-        .begin(who, new Command.MoveCases(2, cases), CommandOptions.now());
+        .begin(who, new CaseMigrationCommand.MoveCases(2, cases), CommandOptions.now());
   }
 
   @Test
@@ -231,7 +233,7 @@ class MigratedCasesTest {
             .execute(
                 who,
                 second,
-                new Command.SetAside(Optional.empty(), "Twice."),
+                new ReviewCommand.SetAside(Optional.empty(), "Twice."),
                 CommandOptions.now()));
     service.finish();
     CaseMigrationView done = service.casework().moves().view(who, 2).orElseThrow();

@@ -10,8 +10,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.MinutesCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.minutes.MinutesPaper;
 import org.candour.application.minutes.MinutesPart;
@@ -53,7 +55,7 @@ class MinutesTest {
       return at.casework().minutes().view(at.who(person), "panel", decided.meeting(), version);
     }
 
-    Outcome<MinutesView> by(String person, Command.OnMinutes command) {
+    Outcome<MinutesView> by(String person, MinutesCommand command) {
       return at.casework()
           .minutes()
           .execute(at.who(person), "panel", decided.meeting(), command, CommandOptions.now());
@@ -61,16 +63,16 @@ class MinutesTest {
 
     MinutesView writes(String text) {
       MinutesPart part = seenBy("manager").part(OTHER).orElseThrow();
-      return done(by("manager", new Command.WriteMinutes(OTHER, text, part.versionTag())));
+      return done(by("manager", new MinutesCommand.WriteMinutes(OTHER, text, part.versionTag())));
     }
 
     MinutesView sends() {
-      return done(by("manager", new Command.SendMinutes(Optional.empty())));
+      return done(by("manager", new MinutesCommand.SendMinutes(Optional.empty())));
     }
 
     Outcome<MinutesView> answers(String person, boolean confirms, String reason) {
       long place = at.db().get(tx -> tx.journals().of(at.db().here(), Ids.ofBody("panel"))).size();
-      return by(person, new Command.AnswerMinutes(place, confirms, reason));
+      return by(person, new MinutesCommand.AnswerMinutes(place, confirms, reason));
     }
 
     List<String> waitingFor(String person) {
@@ -125,7 +127,7 @@ class MinutesTest {
     String seen = held.seenBy("manager").part(OTHER).orElseThrow().versionTag();
     held.writes("The chair thanked everybody.");
     Outcome<MinutesView> second =
-        held.by("manager", new Command.WriteMinutes(OTHER, "Tea was served.", seen));
+        held.by("manager", new MinutesCommand.WriteMinutes(OTHER, "Tea was served.", seen));
     Outcome.Changed<?> changed = assertInstanceOf(Outcome.Changed.class, second);
     assertTrue(changed.now().toString().contains("The chair thanked everybody."));
     held.writes("The chair thanked everybody. Tea was served.");
@@ -185,7 +187,8 @@ class MinutesTest {
     assertTrue(who.now().toString().contains("In attendance, online"), () -> who.toString());
 
     MinutesPart other = later.seenBy("manager").part(OTHER).orElseThrow();
-    done(later.by("manager", new Command.WriteMinutes(OTHER, "No tea.", other.versionTag())));
+    done(
+        later.by("manager", new MinutesCommand.WriteMinutes(OTHER, "No tea.", other.versionTag())));
     later.sends();
     assertEquals("Tea was served.", later.seenBy("nurse").part(OTHER).orElseThrow().text());
     done(later.answers("director", true, ""));
@@ -207,7 +210,7 @@ class MinutesTest {
             .execute(
                 held.at().who("nurse"),
                 held.decided().reference(),
-                new Command.DeclareConflict(new PersonId("nurse"), "A friend."),
+                new AccessCommand.DeclareConflict(new PersonId("nurse"), "A friend."),
                 CommandOptions.now()));
     MinutesView read = held.seenBy("nurse");
     assertEquals(1, read.leftOut());
@@ -227,8 +230,8 @@ class MinutesTest {
         .execute(
             held.decided().meeting(),
             CommandOptions.now(),
-            new Command.Erase(
-                List.of(new Command.Erase.Answer(place, OTHER)), "It named a child."));
+            new ErasureCommand.Erase(
+                List.of(new ErasureCommand.Erase.Answer(place, OTHER)), "It named a child."));
     assertEquals("Erased", held.seenBy("nurse").part(OTHER).orElseThrow().text());
     assertFalse(
         held.seenBy("manager", Optional.of(2)).orElseThrow().toString().contains("Alex"),
@@ -244,8 +247,9 @@ class MinutesTest {
         .onCase(
             "manager",
             held.decided().reference(),
-            new Command.Erase(
-                List.of(new Command.Erase.Answer(decision, "reasons")), "It named a child."));
+            new ErasureCommand.Erase(
+                List.of(new ErasureCommand.Erase.Answer(decision, "reasons")),
+                "It named a child."));
     assertFalse(text(held.seenBy("nurse")).contains("It was serious."));
   }
 }

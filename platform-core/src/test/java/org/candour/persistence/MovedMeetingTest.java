@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.NewMeetingCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.request.ListRows;
 import org.candour.domain.body.MeetingMode;
@@ -50,7 +53,7 @@ class MovedMeetingTest {
       return done(call(panel, reference, starts)).standing().meeting();
     }
 
-    Outcome<MeetingView> execute(String person, CommandOptions terms, Command.OnMeeting command) {
+    Outcome<MeetingView> execute(String person, CommandOptions terms, MeetingCommand command) {
       return panel
           .casework()
           .meetings()
@@ -85,8 +88,8 @@ class MovedMeetingTest {
         .meetings()
         .call(
             panel.who("manager"),
-            new Command.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
-            new Command.ListItem(reference, "review-1", "what-next"),
+            new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
+            new AgendaCommand.ListItem(reference, "review-1", "what-next"),
             CommandOptions.now());
   }
 
@@ -101,7 +104,9 @@ class MovedMeetingTest {
     assertEquals(Optional.of(SET), planned.plannedFor());
 
     MeetingView moved =
-        done(planned.execute("inspector", CommandOptions.now(), new Command.MoveMeeting(LATER)));
+        done(
+            planned.execute(
+                "inspector", CommandOptions.now(), new ScheduleCommand.MoveMeeting(LATER)));
 
     assertEquals(LATER, moved.standing().startsAt());
     assertEquals(Optional.of(LATER), planned.plannedFor());
@@ -113,7 +118,7 @@ class MovedMeetingTest {
     Planned planned = Planned.on(db);
     OnDate day = new OnDate(LATER.day());
 
-    done(planned.execute("inspector", CommandOptions.now(), new Command.MoveMeeting(day)));
+    done(planned.execute("inspector", CommandOptions.now(), new ScheduleCommand.MoveMeeting(day)));
 
     assertEquals(List.of(day), planned.listed());
   }
@@ -122,7 +127,7 @@ class MovedMeetingTest {
   void past_a_limit_of_a_case_is_asked_about_first(TestStore db) {
     Planned planned = Planned.on(db);
     Outcome<MeetingView> asked =
-        planned.execute("manager", CommandOptions.now(), new Command.MoveMeeting(TOO_LATE));
+        planned.execute("manager", CommandOptions.now(), new ScheduleCommand.MoveMeeting(TOO_LATE));
 
     List<Reason> reasons = ((Outcome.Refused<MeetingView>) asked).reasons();
     assertTrue(
@@ -132,7 +137,9 @@ class MovedMeetingTest {
 
     done(
         planned.execute(
-            "manager", because("Nobody can come before."), new Command.MoveMeeting(TOO_LATE)));
+            "manager",
+            because("Nobody can come before."),
+            new ScheduleCommand.MoveMeeting(TOO_LATE)));
     assertEquals(Optional.of(TOO_LATE), planned.plannedFor());
   }
 
@@ -164,7 +171,7 @@ class MovedMeetingTest {
             .meetings()
             .dateWarnings(
                 panel.who("manager"),
-                new Command.ListItem(planned.reference(), "review-1", "what-next"),
+                new AgendaCommand.ListItem(planned.reference(), "review-1", "what-next"),
                 Set.of(saturday, LATER.day())));
   }
 }

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.erasure.ErasureScope;
 import org.candour.application.journal.Redactor;
@@ -109,7 +110,7 @@ class NoteRepositoryTest {
             .execute(
                 ann,
                 at.reference(),
-                new Command.DeclareConflict(ann.person(), "I know the family."),
+                new AccessCommand.DeclareConflict(ann.person(), "I know the family."),
                 CommandOptions.now()));
     assertEquals(List.of(), texts(at, "ann"));
     assertEquals(List.of(), at.casework().notes().tasks(ann));
@@ -170,14 +171,15 @@ class NoteRepositoryTest {
     RequestedReturnsFixture.done(
         at.does(
             "ben",
-            new Command.Erase(
-                List.of(new Command.Erase.Answer(3, "summary")), "The family asked for it."),
+            new ErasureCommand.Erase(
+                List.of(new ErasureCommand.Erase.Answer(3, "summary")), "The family asked for it."),
             CommandOptions.now().withVersionTag(at.seen().tag())));
     assertThat(texts(at, "ann"))
         .containsExactlyInAnyOrder(
             "Ring the school about the fall.", "They said: " + Redactor.MARKER);
 
-    Command.EraseItems all = new Command.EraseItems(Set.of("private-notes"), "The family asked.");
+    ErasureCommand.EraseItems all =
+        new ErasureCommand.EraseItems(Set.of("private-notes"), "The family asked.");
     RequestedReturnsFixture.done(
         at.casework()
             .erasure()

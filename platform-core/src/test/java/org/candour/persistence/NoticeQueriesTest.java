@@ -18,9 +18,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CorrectionCommand;
+import org.candour.application.command.MailCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.mail.MailFailure;
 import org.candour.application.mail.MailOutbox;
 import org.candour.application.mail.NoticeView;
@@ -29,9 +34,9 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.PersonRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -45,10 +50,11 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A notice that the policy asks for")
 class NoticeQueriesTest {
   private static final Instant NOW = TestStore.NOW;
-  private static final Command.OnCase GIVEN = does("request", Map.of());
+  private static final CaseCommand GIVEN = does("request", Map.of());
 
-  private static Command.OnCase does(String step, Map<String, Value> answers) {
-    return new Command.DoStep("review-1", step, Optional.empty(), Optional.empty(), answers);
+  private static CaseCommand does(String step, Map<String, Value> answers) {
+    return new ProgressCommand.DoStep(
+        "review-1", step, Optional.empty(), Optional.empty(), answers);
   }
 
   /** A case whose policy has a step that notifies these recipients. */
@@ -73,8 +79,8 @@ class NoticeQueriesTest {
       }
       Framework framework = Northshire.notifying(step, whom);
       ReferenceDataCache policies = new ReferenceDataCache(new StubPolicyTextService(framework));
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "rapid",
               "police",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -92,10 +98,10 @@ class NoticeQueriesTest {
     }
 
     Outcome<CaseView> sends(Instant when) {
-      return does("manager", when, new Command.SendNotice("review-1", step));
+      return does("manager", when, new ProgressCommand.SendNotice("review-1", step));
     }
 
-    Outcome<CaseView> does(String person, Instant when, Command.OnCase command) {
+    Outcome<CaseView> does(String person, Instant when, CaseCommand command) {
       return at(when).cases().execute(panel.who(person), reference, command, CommandOptions.now());
     }
 
@@ -113,7 +119,7 @@ class NoticeQueriesTest {
           does(
               "manager",
               NOW,
-              new Command.Correct(place, Corrected.WITHDRAWN, new Value.YesNo(true))));
+              new CorrectionCommand.Correct(place, Corrected.WITHDRAWN, new Value.YesNo(true))));
     }
 
     List<String> to() {
@@ -214,7 +220,9 @@ class NoticeQueriesTest {
         told.at(minutes(5))
             .mail()
             .execute(
-                told.panel().who("manager"), new Command.SendAgain(mail), CommandOptions.now()));
+                told.panel().who("manager"),
+                new MailCommand.SendAgain(mail),
+                CommandOptions.now()));
     assertEquals(List.of("nurse" + line), lines(told.deliver(minutes(6))));
     // the service stops here and resumes the next day
     Instant tomorrow = NOW.plus(Duration.ofDays(1));
@@ -313,7 +321,7 @@ class NoticeQueriesTest {
             .execute(
                 told.panel().who("manager"),
                 told.reference(),
-                new Command.DeclareConflict(new PersonId("nurse"), "An aunt."),
+                new AccessCommand.DeclareConflict(new PersonId("nurse"), "An aunt."),
                 CommandOptions.now()));
     List<RenderedMail> mails = told.deliver(minutes(1));
     assertEquals(
@@ -341,7 +349,7 @@ class NoticeQueriesTest {
     Owner director = new Owner.HolderOf("director", "the Director");
     Owner outside = new Owner.Outside("The National Panel");
     Fixture told = Fixture.by(db, "records", List.of("director"), director, outside);
-    Command.OnCase first = does("notice", Map.of("checked", new Value.YesNo(true)));
+    CaseCommand first = does("notice", Map.of("checked", new Value.YesNo(true)));
     done(told.does("director", NOW, first));
     done(told.sends(NOW));
     assertEquals(1, told.deliver(minutes(1)).size());

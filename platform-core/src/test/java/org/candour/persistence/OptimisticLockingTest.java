@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.DecisionCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.AtInstant;
@@ -18,12 +21,12 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("Two people who saw the same case")
 class OptimisticLockingTest {
-  private static final Command.OnCase RAISED =
-      new Command.RaiseDisagreement("review-1", "what-next", "They see it differently.");
+  private static final CaseCommand RAISED =
+      new DecisionCommand.RaiseDisagreement("review-1", "what-next", "They see it differently.");
 
   /** The business unit reports an extension granted by the chair of the panel. */
-  private static Command.OnCase until(int day) {
-    return new Command.Extend(
+  private static CaseCommand until(int day) {
+    return new ProgressCommand.Extend(
         "review-1", "returns", "NS-H-03", LocalDate.of(2026, 2, day), "A funeral.");
   }
 
@@ -50,7 +53,8 @@ class OptimisticLockingTest {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
     CommandOptions seen = CommandOptions.now().withVersionTag(asked.seen().tag());
     RequestedReturnsFixture.done(
-        asked.does("ann", new Command.RecordFacts(Map.of("died", new Value.YesNo(true))), seen));
+        asked.does(
+            "ann", new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))), seen));
     assertInstanceOf(Outcome.Changed.class, asked.does("ben", RAISED, seen));
   }
 

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.ActionCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.mail.MailOutbox;
 import org.candour.application.mail.RenderedMail;
 import org.candour.application.request.ReferenceDataCache;
@@ -68,8 +69,8 @@ class OverdueActionsTest {
             new StubPolicyTextService(
                 Northshire.notifying("records", new Owner.HolderOf("nurse", "Designated Nurse"))));
     Casework casework = new Casework(db.store(), policies, () -> TestStore.NOW);
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid",
             "police",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -77,14 +78,14 @@ class OverdueActionsTest {
     String reference =
         done(casework.cases().refer(panel.who("officer"), referral, CommandOptions.now()))
             .reference();
-    Command.AgreeActions actions =
-        new Command.AgreeActions(
+    ActionCommand.AgreeActions actions =
+        new ActionCommand.AgreeActions(
             "review-1",
             Optional.of("notice"),
             Optional.empty(),
             Optional.empty(),
             List.of(
-                new Command.AgreeActions.Agreed(
+                new ActionCommand.AgreeActions.Agreed(
                     "Ring the police on the same day.", "schools", Optional.empty(), TUESDAY)));
     done(casework.cases().execute(panel.who("manager"), reference, actions, CommandOptions.now()));
 

@@ -21,9 +21,12 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.application.access.AccessService;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AgencyCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FileKeys;
@@ -87,7 +90,9 @@ class PackRepositoryTest {
       panel.appoint("clerk", "council", "agency", Optional.empty());
       String reference = DecidedCase.referred(panel);
       panel.onCase(
-          "manager", reference, new Command.NameAgencies("review-1", Set.of("police", "council")));
+          "manager",
+          reference,
+          new AgencyCommand.NameAgencies("review-1", Set.of("police", "council")));
       done(
           panel
               .casework()
@@ -95,7 +100,7 @@ class PackRepositoryTest {
               .execute(
                   panel.who("manager"),
                   reference,
-                  new Command.TakePart(panel.who("clerk").person(), "council", true),
+                  new AccessCommand.TakePart(panel.who("clerk").person(), "council", true),
                   CommandOptions.now()));
       return new Fixture(panel, reference, new PackTarget.OfReview(reference, "review-1"));
     }
@@ -113,14 +118,14 @@ class PackRepositoryTest {
           access.execute(
               panel.who("manager"),
               reference,
-              new Command.EndPart(person, "council"),
+              new AccessCommand.EndPart(person, "council"),
               CommandOptions.now()));
       done(access.requestAccess(panel.who(name), reference, "An audit.", CommandOptions.now()));
       done(
           access.execute(
               panel.who("manager"),
               reference,
-              new Command.GiveAccess(person, LondonTime.dayOf(panel.now()).plusDays(7)),
+              new AccessCommand.GiveAccess(person, LondonTime.dayOf(panel.now()).plusDays(7)),
               CommandOptions.now()));
     }
 
@@ -307,7 +312,7 @@ class PackRepositoryTest {
     Fixture ground = Fixture.on(db);
     ground.makes();
     PanelFixture later = ground.later(2).panel();
-    Command.OnReturn back = new Command.TakeBackReturn("review-1", "returns", "police");
+    ReturnCommand back = new ReturnCommand.TakeBackReturn("review-1", "returns", "police");
     done(
         later
             .casework()
@@ -355,8 +360,9 @@ class PackRepositoryTest {
             .execute(
                 ground.panel().who("manager"),
                 ground.reference(),
-                new Command.Erase(
-                    List.of(new Command.Erase.Answer(place, "summary")), "The family asked."),
+                new ErasureCommand.Erase(
+                    List.of(new ErasureCommand.Erase.Answer(place, "summary")),
+                    "The family asked."),
                 CommandOptions.now()));
     assertTrue(ground.seenBy("manager", 1).file().isEmpty(), "no file repeats it");
     assertEquals("Ask about the fall.", ground.part("nurse", "The referral").note());

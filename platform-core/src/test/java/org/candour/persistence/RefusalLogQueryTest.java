@@ -18,9 +18,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
 import org.candour.application.audittrail.RefusedCommandView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.DecisionCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.journal.JournalReader;
 import org.candour.application.journal.RefusalEntry;
@@ -41,8 +45,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The refusal log")
 class RefusalLogQueryTest {
   /** An extension, which only the chair of the panel may grant. */
-  private static final Command.OnCase MORE_TIME =
-      new Command.Extend(
+  private static final CaseCommand MORE_TIME =
+      new ProgressCommand.Extend(
           "review-1", "returns", "NS-H-03", LocalDate.of(2026, 2, 10), "Their father’s funeral.");
 
   private static List<StoredEntry> links(TestStore db) {
@@ -78,8 +82,8 @@ class RefusalLogQueryTest {
   @Test
   void records_an_attempt_that_came_too_late(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    Command.OnCase raised =
-        new Command.RaiseDisagreement("review-1", "what-next", "They see it differently.");
+    CaseCommand raised =
+        new DecisionCommand.RaiseDisagreement("review-1", "what-next", "They see it differently.");
     assertInstanceOf(
         Outcome.Changed.class,
         asked.does("ann", raised, CommandOptions.now().withVersionTag("0000")));
@@ -104,7 +108,7 @@ class RefusalLogQueryTest {
         .cases()
         .execute(ann, "Alex Green of 3 High Street", MORE_TIME, CommandOptions.now());
     assertEquals(List.of(), refusals(db));
-    Command.Refer child = new Command.Refer("rapid", "council", Map.of(), Map.of());
+    ReferralCommand.Refer child = new ReferralCommand.Refer("rapid", "council", Map.of(), Map.of());
     assertInstanceOf(
         Outcome.Refused.class, asked.casework().cases().refer(ann, child, CommandOptions.now()));
     assertEquals(Optional.empty(), refusals(db).get(0).about());
@@ -229,7 +233,7 @@ class RefusalLogQueryTest {
           .execute(
               RequestedReturnsFixture.who(db, "ben"),
               asked.reference(),
-              new Command.DeclareConflict(ann, "They are related."),
+              new AccessCommand.DeclareConflict(ann, "They are related."),
               CommandOptions.now());
       RefusedCommandView view = page(asked, "ann", 1).orElseThrow().rows().get(0);
       assertEquals(Optional.empty(), view.reference());

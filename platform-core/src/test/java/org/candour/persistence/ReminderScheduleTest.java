@@ -11,8 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.mail.MailOutbox;
 import org.candour.application.mail.RenderedMail;
 import org.candour.application.request.ReferenceDataCache;
@@ -122,17 +125,18 @@ class ReminderScheduleTest {
                 .cases()
                 .refer(
                     panel.who("officer"),
-                    new Command.Refer(
+                    new ReferralCommand.Refer(
                         "rapid",
                         "police",
                         Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
                         Map.of("summary", new Value.Text("Alex fell."))),
                     CommandOptions.now()))
             .reference();
-    for (Command.OnCase command :
+    for (CaseCommand command :
         List.of(
-            new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of()),
-            new Command.NameAgencies("review-1", Set.of("police")))) {
+            new ProgressCommand.DoStep(
+                "review-1", "request", Optional.empty(), Optional.empty(), Map.of()),
+            new AgencyCommand.NameAgencies("review-1", Set.of("police")))) {
       done(first.cases().execute(panel.who("manager"), reference, command, CommandOptions.now()));
     }
     Map<String, List<String>> all = new TreeMap<>();

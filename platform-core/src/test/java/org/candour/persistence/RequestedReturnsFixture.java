@@ -6,16 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.AppointmentRow;
 import org.candour.application.store.PersonRow;
 import org.candour.application.store.Store;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
 
 /**
@@ -24,8 +26,9 @@ import org.candour.domain.tenancy.PersonId;
  */
 record RequestedReturnsFixture(TestStore db, Casework casework, String reference) {
   /** Creates the case and requests returns from the agencies. */
-  static final Command.OnCase ASK =
-      new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of());
+  static final CaseCommand ASK =
+      new ProgressCommand.DoStep(
+          "review-1", "request", Optional.empty(), Optional.empty(), Map.of());
 
   static RequestedReturnsFixture on(TestStore db) {
     RequestedReturnsFixture referred = referred(db);
@@ -41,8 +44,8 @@ record RequestedReturnsFixture(TestStore db, Casework casework, String reference
     Casework casework =
         new Casework(
             db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> TestStore.NOW);
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid",
             "council",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -72,7 +75,7 @@ record RequestedReturnsFixture(TestStore db, Casework casework, String reference
     return new TenantUser(db.here(), new PersonId(person));
   }
 
-  Outcome<CaseView> does(String person, Command.OnCase command, CommandOptions terms) {
+  Outcome<CaseView> does(String person, CaseCommand command, CommandOptions terms) {
     return casework.cases().execute(who(db, person), reference, command, terms);
   }
 
@@ -81,7 +84,9 @@ record RequestedReturnsFixture(TestStore db, Casework casework, String reference
   }
 
   long extensions() {
-    return seen().history().stream().filter(e -> e.what() instanceof JournalEvent.Extended).count();
+    return seen().history().stream()
+        .filter(e -> e.what() instanceof ProgressEvent.Extended)
+        .count();
   }
 
   static <T> T done(Outcome<T> outcome) {

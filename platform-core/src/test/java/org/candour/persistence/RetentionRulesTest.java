@@ -20,9 +20,20 @@ import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CorrectionCommand;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.MinutesCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.RetentionCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.erasure.ErasureScope;
 import org.candour.application.erasure.ErasureService;
@@ -48,8 +59,9 @@ import org.candour.application.store.opening.ClosingRow;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.pathway.RetentionRules.RetentionPeriod;
 import org.candour.domain.rule.Reason;
@@ -82,7 +94,7 @@ class RetentionRulesTest {
           Optional.of(new RetentionPeriod(36, List.of(), RULE)));
   private static final FileStorageConfig VAULT =
       FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
-  private static final Command.EraseRecord ERASE = new Command.EraseRecord();
+  private static final RetentionCommand.EraseRecord ERASE = new RetentionCommand.EraseRecord();
   private static final String FIRST_DAY = "2026-01-14";
   private static final String PAST = "2028-02-03";
 
@@ -109,8 +121,8 @@ class RetentionRulesTest {
     }
 
     RetainedRecordId.Case refers() {
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "brief",
               "council",
               Map.of("name", new Value.Text("Ida Quill"), "adopted", new Value.YesNo(false)),
@@ -119,21 +131,22 @@ class RetentionRulesTest {
           done(casework().cases().refer(who(), referral, CommandOptions.now())).reference());
     }
 
-    Outcome<CaseView> records(RetainedRecordId.Case of, Command.OnCase command) {
+    Outcome<CaseView> records(RetainedRecordId.Case of, CaseCommand command) {
       return casework().cases().execute(who(), of.reference(), command, CommandOptions.now());
     }
 
     void ends(RetainedRecordId.Case of) {
-      Command.OnCase look =
-          new Command.DoStep("review-1", "look", Optional.empty(), Optional.empty(), Map.of());
+      CaseCommand look =
+          new ProgressCommand.DoStep(
+              "review-1", "look", Optional.empty(), Optional.empty(), Map.of());
       done(records(of, look));
     }
 
-    Outcome<RetentionView> does(RetainedRecordId of, Command.OnRetention command) {
+    Outcome<RetentionView> does(RetainedRecordId of, RetentionCommand command) {
       return casework().retention().execute(who(), of, command, CommandOptions.now());
     }
 
-    void execute(Command.OnPeople command) {
+    void execute(PeopleCommand command) {
       done(casework().people().execute(who(), command, CommandOptions.now()));
     }
 
@@ -269,10 +282,12 @@ class RetentionRulesTest {
         List.of("This case was past its time, and was erased on 3 February 2028."),
         refused(
             unit.records(
-                otherCase, new Command.RecordFacts(Map.of("name", new Value.Text("Ida"))))));
+                otherCase, new ReviewCommand.RecordFacts(Map.of("name", new Value.Text("Ida"))))));
     assertEquals(
         List.of("This case was past its time, and was erased on 3 February 2028."),
-        refused(unit.records(otherCase, new Command.Correct(2, "name", new Value.Text("Ida")))));
+        refused(
+            unit.records(
+                otherCase, new CorrectionCommand.Correct(2, "name", new Value.Text("Ida")))));
     assertEquals(
         Optional.empty(),
         unit.casework()
@@ -287,10 +302,12 @@ class RetentionRulesTest {
     Unit early = Unit.on(db, "2026-03-02");
     assertEquals(
         List.of("Say why the record is put on hold."),
-        refused(early.does(otherCase, new Command.PlaceHold(" "))));
+        refused(early.does(otherCase, new RetentionCommand.PlaceHold(" "))));
     assertEquals(
-        List.of("It is not on hold."), refused(early.does(otherCase, new Command.LiftHold("No."))));
-    RetentionView held = done(early.does(otherCase, new Command.PlaceHold("The Quill inquest.")));
+        List.of("It is not on hold."),
+        refused(early.does(otherCase, new RetentionCommand.LiftHold("No."))));
+    RetentionView held =
+        done(early.does(otherCase, new RetentionCommand.PlaceHold("The Quill inquest.")));
     assertEquals(Optional.of(new RetentionView.Hold("manager", "The Quill inquest.")), held.hold());
     assertEquals(List.of(held.row()), early.list().held());
 
@@ -299,11 +316,14 @@ class RetentionRulesTest {
     List<String> onHold =
         List.of("The case has been on hold since 2 March 2026, so nothing of it can be erased.");
     assertEquals(onHold, refused(unit.does(otherCase, ERASE)));
-    Command.Erase erase = new Command.Erase(List.of(new Command.Erase.Answer(2, "name")), "Asked.");
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(2, "name")), "Asked.");
     assertEquals(onHold, refused(unit.records(otherCase, erase)));
-    refused(unit.records(otherCase, new Command.Correct(5, "withdrawn", new Value.YesNo(true))));
+    refused(
+        unit.records(
+            otherCase, new CorrectionCommand.Correct(5, "withdrawn", new Value.YesNo(true))));
 
-    done(unit.does(otherCase, new Command.LiftHold("The Quill inquest is over.")));
+    done(unit.does(otherCase, new RetentionCommand.LiftHold("The Quill inquest is over.")));
     assertEquals(List.of(), unit.list().held());
     assertEquals(List.of(otherCase), unit.past());
     done(unit.does(otherCase, ERASE));
@@ -325,7 +345,7 @@ class RetentionRulesTest {
         refused(retention.execute(scrutineer, otherCase, ERASE, CommandOptions.now())).get(0));
 
     TenantUser other = unit.who("other");
-    Command.OnAccess conflict = new Command.DeclareConflict(other.person(), "A neighbour.");
+    AccessCommand conflict = new AccessCommand.DeclareConflict(other.person(), "A neighbour.");
     done(
         unit.casework()
             .access()
@@ -335,15 +355,15 @@ class RetentionRulesTest {
     assertEquals(Optional.empty(), retention.view(other, otherCase));
     assertInstanceOf(
         Outcome.NotFound.class, retention.execute(other, otherCase, ERASE, CommandOptions.now()));
-    done(unit.does(otherCase, new Command.PlaceHold("An inquest.")));
+    done(unit.does(otherCase, new RetentionCommand.PlaceHold("An inquest.")));
     assertEquals(List.of(), retention.list(other).orElseThrow().held());
   }
 
   /** Creates a person who is added on the first day and leaves on 2 February 2026. */
   private static RetainedRecordId.Person left(TestStore db) {
     Unit first = Unit.on(db, FIRST_DAY);
-    Command.Appoint manages =
-        new Command.Appoint(
+    AppointmentCommand.Appoint manages =
+        new AppointmentCommand.Appoint(
             first.who().person(),
             "council",
             new HoldsPost("manager"),
@@ -353,17 +373,19 @@ class RetentionRulesTest {
     new InitialAppointmentService(db.store(), first.policies(), first::now)
         .appoint(db.here(), List.of(new InitialAppointmentService.First("Mo Hall", manages)));
     PersonId una = new PersonId("una");
-    first.execute(new Command.NamePerson(una, "Una Thorn", Optional.of("thorn@example.org")));
-    first.execute(new Command.NamePerson(una, "Una Thorn-Reed", Optional.empty()));
-    first.execute(new Command.SayHowToReach(una, Optional.of("01632 960001"), Optional.empty()));
+    first.execute(new PersonCommand.NamePerson(una, "Una Thorn", Optional.of("thorn@example.org")));
+    first.execute(new PersonCommand.NamePerson(una, "Una Thorn-Reed", Optional.empty()));
+    first.execute(
+        new PersonCommand.SayHowToReach(una, Optional.of("01632 960001"), Optional.empty()));
     first.execute(
         appointment(una, LocalDate.parse(FIRST_DAY), Optional.of(LocalDate.of(2026, 2, 2))));
     return new RetainedRecordId.Person(una);
   }
 
-  private static Command.Appoint appointment(
+  private static AppointmentCommand.Appoint appointment(
       PersonId who, LocalDate from, Optional<LocalDate> until) {
-    return new Command.Appoint(who, "council", new WorksFor("council"), from, until, Map.of());
+    return new AppointmentCommand.Appoint(
+        who, "council", new WorksFor("council"), from, until, Map.of());
   }
 
   @Test
@@ -390,7 +412,7 @@ class RetentionRulesTest {
   void of_a_person_is_retained_by_a_hold_or_by_their_return(TestStore db) {
     RetainedRecordId.Person una = left(db);
     Unit unit = Unit.on(db, "2029-02-03");
-    done(unit.does(una, new Command.PlaceHold("A tribunal.")));
+    done(unit.does(una, new RetentionCommand.PlaceHold("A tribunal.")));
     assertEquals(List.of(), unit.past());
     assertEquals(List.of(una), unit.list().held().stream().map(RetentionView.Row::of).toList());
     List<String> onHold =
@@ -411,12 +433,12 @@ class RetentionRulesTest {
                 .orElseThrow()
                 .place()
             - 2;
-    Command.Erase erase =
-        new Command.Erase(List.of(new Command.Erase.Answer(named, "name")), "Asked.");
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(named, "name")), "Asked.");
     assertEquals(
         onHold, refused(unit.casework().people().execute(unit.who(), erase, CommandOptions.now())));
 
-    done(unit.does(una, new Command.LiftHold("It is over.")));
+    done(unit.does(una, new RetentionCommand.LiftHold("It is over.")));
     assertEquals(List.of(una), unit.past());
     unit.execute(appointment(una.person(), LocalDate.of(2029, 3, 1), Optional.empty()));
     assertEquals(List.of(), unit.past());
@@ -447,10 +469,10 @@ class RetentionRulesTest {
             .orElseThrow()
             .parts()) {
       String note = part.title().contains(otherCase.reference()) ? "Ida" : "Tea";
-      Command.OnMinutes write = new Command.WriteMinutes(part.id(), note, part.versionTag());
+      MinutesCommand write = new MinutesCommand.WriteMinutes(part.id(), note, part.versionTag());
       done(minutes.execute(then.who(), "panel", decided.meeting(), write, CommandOptions.now()));
     }
-    Command.OnMinutes send = new Command.SendMinutes(Optional.empty());
+    MinutesCommand send = new MinutesCommand.SendMinutes(Optional.empty());
     done(minutes.execute(then.who(), "panel", decided.meeting(), send, CommandOptions.now()));
     MinutesTextRow unsent =
         new MinutesTextRow(
@@ -478,18 +500,19 @@ class RetentionRulesTest {
             .item();
     long sent =
         db.store().inTransaction(tx -> tx.journals().of(db.here(), Ids.ofBody("panel")).size());
-    Command.Erase note = new Command.Erase(List.of(new Command.Erase.Answer(sent, item)), "Asked.");
-    done(then.does(otherCase, new Command.PlaceHold("An inquest.")));
+    ErasureCommand.Erase note =
+        new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(sent, item)), "Asked.");
+    done(then.does(otherCase, new RetentionCommand.PlaceHold("An inquest.")));
     assertEquals(
         List.of("The case has been on hold since 2 February 2026, so nothing of it can be erased."),
         refused(
             then.casework()
                 .meetings()
                 .execute(then.who(), "panel", decided.meeting(), note, CommandOptions.now())));
-    done(then.does(otherCase, new Command.LiftHold("It is over.")));
+    done(then.does(otherCase, new RetentionCommand.LiftHold("It is over.")));
     new PanelFixture(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
     TenantUser other = then.who("other");
-    Command.OnAccess conflict = new Command.DeclareConflict(other.person(), "A neighbour.");
+    AccessCommand conflict = new AccessCommand.DeclareConflict(other.person(), "A neighbour.");
     done(
         then.casework()
             .access()
@@ -507,17 +530,17 @@ class RetentionRulesTest {
             Optional.of("Twice."),
             Optional.empty(),
             Optional.empty());
-    Command.OnCase mistake = new Command.SetAside(Optional.empty(), "Sent twice.");
+    CaseCommand mistake = new ReviewCommand.SetAside(Optional.empty(), "Sent twice.");
     done(then.casework().cases().execute(then.who(), otherCase.reference(), mistake, why));
     assertTrue(refused(then.does(meeting, ERASE)).get(0).contains("1 year after the meeting of"));
 
     Unit unit = Unit.on(db, PAST);
     assertEquals(List.of(otherCase, meeting), unit.past());
-    done(unit.does(meeting, new Command.PlaceHold("An inquiry.")));
+    done(unit.does(meeting, new RetentionCommand.PlaceHold("An inquiry.")));
     assertTrue(
         refused(unit.does(meeting, ERASE)).get(0).startsWith("The meeting has been on hold"));
     assertTrue(refused(unit.does(otherCase, ERASE)).get(0).contains("have notes about this case"));
-    done(unit.does(meeting, new Command.LiftHold("The inquiry is over.")));
+    done(unit.does(meeting, new RetentionCommand.LiftHold("The inquiry is over.")));
 
     done(unit.does(meeting, ERASE));
     assertEquals(List.of(), unit.left("Tea"));
@@ -535,13 +558,14 @@ class RetentionRulesTest {
     DecidedCase decided = DecidedCase.on(db);
     Unit unit = Unit.on(db, "2026-02-02");
     MinutesService minutes = unit.casework().minutes();
-    Command.OnMinutes send = new Command.SendMinutes(Optional.empty());
+    MinutesCommand send = new MinutesCommand.SendMinutes(Optional.empty());
     long sent =
         done(minutes.execute(unit.who(), "panel", decided.meeting(), send, CommandOptions.now()))
             .sent()
             .orElseThrow()
             .place();
-    Command.OnMinutes comment = new Command.AnswerMinutes(sent, false, "The child is called Ida.");
+    MinutesCommand comment =
+        new MinutesCommand.AnswerMinutes(sent, false, "The child is called Ida.");
     done(
         minutes.execute(
             unit.who("director"), "panel", decided.meeting(), comment, CommandOptions.now()));
@@ -558,7 +582,7 @@ class RetentionRulesTest {
             .execute(
                 unit.who(),
                 decided.reference(),
-                new Command.SetAside(Optional.empty(), "Sent twice."),
+                new ReviewCommand.SetAside(Optional.empty(), "Sent twice."),
                 why));
     return decided;
   }
@@ -583,7 +607,7 @@ class RetentionRulesTest {
             .filter(part -> part.title().contains(decided.reference()))
             .findFirst()
             .orElseThrow();
-    Command.OnMinutes write = new Command.WriteMinutes(item.id(), "Ida", item.versionTag());
+    MinutesCommand write = new MinutesCommand.WriteMinutes(item.id(), "Ida", item.versionTag());
     assertThat(minutes.execute(unit.who(), "panel", decided.meeting(), write, CommandOptions.now()))
         .isInstanceOf(Outcome.Refused.class);
     unit.verifies(heads);
@@ -607,16 +631,17 @@ class RetentionRulesTest {
                   cases.erase(
                       opened.row(),
                       opened.journal(),
-                      List.of(new JournalEvent.RetentionEnded(Optional.empty(), Optional.empty())));
+                      List.of(
+                          new RetentionEvent.RetentionEnded(Optional.empty(), Optional.empty())));
                   return new CommandRunner.Written<>("erased", "retention");
                 },
                 Outcome.Done::new));
     RetainedRecordId meeting = new RetainedRecordId.Meeting("panel", decided.meeting());
-    done(unit.does(meeting, new Command.PlaceHold("An inquiry.")));
+    done(unit.does(meeting, new RetentionCommand.PlaceHold("An inquiry.")));
     unit.casework().erasureCleanup().run(db.here());
     assertThat(unit.left("Ida")).containsExactly("personal_value");
 
-    done(unit.does(meeting, new Command.LiftHold("It is over.")));
+    done(unit.does(meeting, new RetentionCommand.LiftHold("It is over.")));
     unit.casework().erasureCleanup().run(db.here());
     assertThat(unit.left("Ida")).isEmpty();
     unit.verifies(heads);
@@ -646,7 +671,7 @@ class RetentionRulesTest {
             .execute(
                 other,
                 decided.reference(),
-                new Command.DeclareConflict(other.person(), "A neighbour."),
+                new AccessCommand.DeclareConflict(other.person(), "A neighbour."),
                 CommandOptions.now()));
     assertThat(
             casework
@@ -658,9 +683,10 @@ class RetentionRulesTest {
     assertThat(casework.meetings().view(other, "panel", decided.meeting()).orElseThrow().toString())
         .doesNotContain("called Ida");
     assertThat(casework.erasure().list(other, meeting).orElseThrow().items()).isEmpty();
-    Command.Erase byPlace =
-        new Command.Erase(
-            List.of(new Command.Erase.Answer(comment.place().orElseThrow(), "reason")), "Asked.");
+    ErasureCommand.Erase byPlace =
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(comment.place().orElseThrow(), "reason")),
+            "Asked.");
     assertThat(
             casework
                 .meetings()
@@ -673,7 +699,7 @@ class RetentionRulesTest {
             .erase(
                 unit.who(),
                 meeting,
-                new Command.EraseItems(Set.of(comment.id()), "Asked."),
+                new ErasureCommand.EraseItems(Set.of(comment.id()), "Asked."),
                 CommandOptions.now()));
     assertThat(unit.left("Ida")).isEmpty();
   }
@@ -686,7 +712,7 @@ class RetentionRulesTest {
     Unit unit = Unit.on(db, PAST);
     Unit.on(db, "2026-02-02").ends(ended);
     unit.execute(appointment(una.person(), LocalDate.parse(PAST), Optional.empty()));
-    done(unit.does(ended, new Command.PlaceHold("An inquest.")));
+    done(unit.does(ended, new RetentionCommand.PlaceHold("An inquest.")));
     AppointmentStatus appointment =
         unit
             .casework()
@@ -710,25 +736,27 @@ class RetentionRulesTest {
     assertThat(unit.casework().partnerships().resolveCaller(unit.who("una"))).isPresent();
 
     unit.execute(
-        new Command.EndAppointment(
+        new AppointmentCommand.EndAppointment(
             appointment.id(),
             Optional.empty(),
-            JournalEvent.AppointmentEnded.Because.LEFT,
+            AppointmentEvent.AppointmentEnded.Because.LEFT,
             Optional.empty()));
     assertThat(unit.casework().partnerships().resolveCaller(unit.who("una"))).isEmpty();
     long end = db.get(tx -> tx.journals().of(db.here(), Ids.ofPartnership(db.here()))).size();
-    for (Command.OnPeople givesAccess :
+    for (PeopleCommand givesAccess :
         List.of(
-            new Command.WithdrawAppointment(end, "A mistake."),
+            new AppointmentCommand.WithdrawAppointment(end, "A mistake."),
             appointment(una.person(), LocalDate.of(2028, 3, 1), Optional.empty()))) {
       assertThat(unit.casework().people().execute(unit.who(), givesAccess, CommandOptions.now()))
           .isEqualTo(new Outcome.Refused<>(List.of(Caller.CLOSED)));
     }
 
-    done(unit.does(ended, new Command.LiftHold("It is over.")));
+    done(unit.does(ended, new RetentionCommand.LiftHold("It is over.")));
     done(
         unit.records(
-            ended, new Command.Erase(List.of(new Command.Erase.Answer(2, "name")), "Asked.")));
+            ended,
+            new ErasureCommand.Erase(
+                List.of(new ErasureCommand.Erase.Answer(2, "name")), "Asked.")));
     done(unit.does(ended, ERASE));
     assertThat(unit.left("Quill")).isEmpty();
     assertThat(unit.left("A fall")).isEmpty();
@@ -752,7 +780,7 @@ class RetentionRulesTest {
               unit.who(),
               "panel",
               decided.meeting(),
-              new Command.WriteMinutes(part.id(), "Tea", part.versionTag()),
+              new MinutesCommand.WriteMinutes(part.id(), "Tea", part.versionTag()),
               CommandOptions.now()));
     }
     ErasureService erasure = unit.casework().erasure();
@@ -767,7 +795,10 @@ class RetentionRulesTest {
               .collect(Collectors.toSet());
       done(
           erasure.erase(
-              unit.who(), scope, new Command.EraseItems(all, "Everything."), CommandOptions.now()));
+              unit.who(),
+              scope,
+              new ErasureCommand.EraseItems(all, "Everything."),
+              CommandOptions.now()));
     }
     assertThat(unit.count("personal_value where content not like ?", "%Everything.%")).isZero();
     assertThat(unit.left("Tea")).isEmpty();

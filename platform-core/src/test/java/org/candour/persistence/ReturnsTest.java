@@ -16,9 +16,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.RetentionCommand;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.erasure.ErasureImpact;
 import org.candour.application.erasure.ErasureScope;
@@ -55,8 +62,8 @@ class ReturnsTest {
     static Fixture on(TestStore db) {
       PanelFixture panel = PanelFixture.appointed(db);
       panel.appoint("sergeant", "police", "agency", Optional.empty());
-      Command.Refer referral =
-          new Command.Refer(
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
               "rapid",
               "police",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -67,8 +74,10 @@ class ReturnsTest {
       panel.onCase(
           "manager",
           reference,
-          new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
-      panel.onCase("manager", reference, new Command.NameAgencies("review-1", Set.of("police")));
+          new ProgressCommand.DoStep(
+              "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+      panel.onCase(
+          "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
       Fixture asked = new Fixture(panel, reference);
       asked.joins("officer", true);
       asked.joins("sergeant", false);
@@ -83,11 +92,11 @@ class ReturnsTest {
               .execute(
                   panel.who("manager"),
                   reference,
-                  new Command.TakePart(panel.who(person).person(), "police", contact),
+                  new AccessCommand.TakePart(panel.who(person).person(), "police", contact),
                   CommandOptions.now()));
     }
 
-    ErasureImpact preview(Command.Erase command) {
+    ErasureImpact preview(ErasureCommand.Erase command) {
       return panel
           .casework()
           .erasure()
@@ -103,7 +112,7 @@ class ReturnsTest {
       return new ReturnLocator(reference, "review-1", "returns", "police");
     }
 
-    Outcome<ReturnLocator> execute(String person, Command.OnReturn command) {
+    Outcome<ReturnLocator> execute(String person, ReturnCommand command) {
       return panel
           .casework()
           .returns()
@@ -113,7 +122,7 @@ class ReturnsTest {
     Outcome<ReturnLocator> writes(String person, String text, int seen) {
       return execute(
           person,
-          new Command.SaveReturn(
+          new ReturnCommand.SaveReturn(
               "review-1",
               "returns",
               "police",
@@ -125,7 +134,7 @@ class ReturnsTest {
       Map<String, Value> saved = seenBy(person).orElseThrow().answers();
       return execute(
           person,
-          new Command.SendReturn(
+          new ReturnCommand.SendReturn(
               "review-1",
               "returns",
               "police",
@@ -135,7 +144,7 @@ class ReturnsTest {
     }
 
     Outcome<ReturnLocator> withdraws(String person) {
-      return execute(person, new Command.TakeBackReturn("review-1", "returns", "police"));
+      return execute(person, new ReturnCommand.TakeBackReturn("review-1", "returns", "police"));
     }
 
     List<String> textsFor(String person) {
@@ -229,9 +238,9 @@ class ReturnsTest {
     assertEquals(1, sent.saved().size());
   }
 
-  private static final Command.Erase ERASE_SUMMARY =
-      new Command.Erase(
-          List.of(new Command.Erase.Answer(3, "summary")), "The family asked for it.");
+  private static final ErasureCommand.Erase ERASE_SUMMARY =
+      new ErasureCommand.Erase(
+          List.of(new ErasureCommand.Erase.Answer(3, "summary")), "The family asked for it.");
 
   @Test
   void is_kept_as_a_draft_when_another_answer_is_erased(TestStore db) {
@@ -280,7 +289,8 @@ class ReturnsTest {
         .onCase(
             "manager",
             asked.reference(),
-            new Command.Erase(List.of(new Command.Erase.Answer(sent, "note")), "Wrong family."));
+            new ErasureCommand.Erase(
+                List.of(new ErasureCommand.Erase.Answer(sent, "note")), "Wrong family."));
     assertThat(asked.textsFor("officer")).containsExactly(Redactor.MARKER);
   }
 
@@ -317,7 +327,7 @@ class ReturnsTest {
             .map(StoredData.Item::id)
             .collect(Collectors.toSet());
     assertThat(hidden).hasSize(2);
-    Command.EraseItems erase = new Command.EraseItems(hidden, "Wrong family.");
+    ErasureCommand.EraseItems erase = new ErasureCommand.EraseItems(hidden, "Wrong family.");
     assertThat(erasure.erase(panel.who("officer"), scope, erase, CommandOptions.now()))
         .isInstanceOf(Outcome.NotFound.class);
 
@@ -326,9 +336,10 @@ class ReturnsTest {
         panel
             .casework()
             .retention()
-            .execute(unit, record, new Command.PlaceHold("An inquest."), CommandOptions.now()));
-    Command.EraseItems draftOnly =
-        new Command.EraseItems(Set.of("return.review-1.returns.police"), "Wrong family.");
+            .execute(
+                unit, record, new RetentionCommand.PlaceHold("An inquest."), CommandOptions.now()));
+    ErasureCommand.EraseItems draftOnly =
+        new ErasureCommand.EraseItems(Set.of("return.review-1.returns.police"), "Wrong family.");
     assertThat(erasure.erase(unit, scope, draftOnly, CommandOptions.now()))
         .isInstanceOf(Outcome.Refused.class);
     assertThat(asked.textsFor("officer")).containsExactly("About the Quill family.");
@@ -336,7 +347,8 @@ class ReturnsTest {
         panel
             .casework()
             .retention()
-            .execute(unit, record, new Command.LiftHold("It is over."), CommandOptions.now()));
+            .execute(
+                unit, record, new RetentionCommand.LiftHold("It is over."), CommandOptions.now()));
 
     assertThat(done(erasure.erase(unit, scope, erase, CommandOptions.now())).items())
         .extracting(StoredData.Item::id)
@@ -349,8 +361,8 @@ class ReturnsTest {
   void is_due_by_a_day_of_its_own_where_the_agency_was_given_one(TestStore db) {
     Fixture asked = Fixture.on(db);
     StepDeadline before = asked.seenBy("officer").orElseThrow().standing().due().get(0);
-    Command.OnCase earlier =
-        new Command.AskAgencies(
+    CaseCommand earlier =
+        new AgencyCommand.AskAgencies(
             "review-1",
             "returns",
             Set.of(),

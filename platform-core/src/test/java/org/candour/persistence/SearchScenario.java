@@ -10,8 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MinutesCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
@@ -60,8 +63,9 @@ record SearchScenario(PanelFixture panel, String reference, String meeting) {
             new Value.YesNo(true),
             "name",
             new Value.Text(name));
-    Command.Refer referral =
-        new Command.Refer("rapid", "council", facts, Map.of("summary", new Value.Text(summary)));
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid", "council", facts, Map.of("summary", new Value.Text(summary)));
     // Before the meeting, so that the case can go on its agenda.
     Casework earlier = new PanelFixture(panel.db(), TestStore.NOW).casework();
     return done(earlier.cases().refer(manager(), referral, CommandOptions.now())).reference();
@@ -71,7 +75,7 @@ record SearchScenario(PanelFixture panel, String reference, String meeting) {
     panel.execute(
         meeting,
         CommandOptions.now(),
-        new Command.ListItem(caseReference, "review-1", "what-next"));
+        new AgendaCommand.ListItem(caseReference, "review-1", "what-next"));
   }
 
   /** Writes the notes of a case's item, or of {@link #OTHER_BUSINESS}. */
@@ -87,15 +91,16 @@ record SearchScenario(PanelFixture panel, String reference, String meeting) {
                 each -> each.id().equals(referenceOrPart) || each.title().contains(referenceOrPart))
             .findFirst()
             .orElseThrow();
-    onMinutes("manager", new Command.WriteMinutes(part.id(), text, part.versionTag()));
+    onMinutes("manager", new MinutesCommand.WriteMinutes(part.id(), text, part.versionTag()));
   }
 
   void confirmMinutes() {
-    MinutesView sent = onMinutes("manager", new Command.SendMinutes(Optional.empty()));
-    onMinutes("director", new Command.AnswerMinutes(sent.sent().orElseThrow().place(), true, ""));
+    MinutesView sent = onMinutes("manager", new MinutesCommand.SendMinutes(Optional.empty()));
+    onMinutes(
+        "director", new MinutesCommand.AnswerMinutes(sent.sent().orElseThrow().place(), true, ""));
   }
 
-  private MinutesView onMinutes(String person, Command.OnMinutes command) {
+  private MinutesView onMinutes(String person, MinutesCommand command) {
     return done(
         casework()
             .minutes()
@@ -124,7 +129,7 @@ record SearchScenario(PanelFixture panel, String reference, String meeting) {
   TenantUser conflictedColleague(String caseReference) {
     panel.appoint("colleague", "council", "post", Optional.of("manager"));
     TenantUser colleague = panel.who("colleague");
-    Command.OnAccess conflict = new Command.DeclareConflict(colleague.person(), "A relative.");
+    AccessCommand conflict = new AccessCommand.DeclareConflict(colleague.person(), "A relative.");
     done(casework().access().execute(manager(), caseReference, conflict, CommandOptions.now()));
     return colleague;
   }

@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.crypto.AesGcmCipher;
 import org.candour.application.crypto.PartnershipKeys;
 import org.candour.application.request.ReferenceDataCache;
@@ -84,8 +87,8 @@ class WebhookNotificationsTest {
   }
 
   private static String referred(PanelFixture at) {
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid",
             "police",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -96,7 +99,9 @@ class WebhookNotificationsTest {
 
   private static void records(PanelFixture at, String reference) {
     at.onCase(
-        "manager", reference, new Command.RecordFacts(Map.of("abuse", new Value.YesNo(true))));
+        "manager",
+        reference,
+        new ReviewCommand.RecordFacts(Map.of("abuse", new Value.YesNo(true))));
   }
 
   @Test
@@ -108,7 +113,8 @@ class WebhookNotificationsTest {
     panel.onCase(
         "manager",
         reference,
-        new Command.DoStep("review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+        new ProgressCommand.DoStep(
+            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
     List<WebhookMessage> changes = delivered(db, NOW);
     assertEquals(
         List.of("case-changed", "case-referred", "step-done"),
@@ -137,7 +143,7 @@ class WebhookNotificationsTest {
             .execute(
                 panel.who("manager"),
                 reference,
-                new Command.DeclareConflict(new PersonId("inspector"), "They are kin."),
+                new AccessCommand.DeclareConflict(new PersonId("inspector"), "They are kin."),
                 CommandOptions.now()));
     assertEquals(List.of(), delivered(db, NOW));
     assertFalse(

@@ -15,9 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.request.ListRows;
@@ -157,8 +160,8 @@ class WorkListTest {
   }
 
   private static String refer(TestStore db, TenantUser who) {
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid",
             "council",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
@@ -190,7 +193,7 @@ class WorkListTest {
                 who,
                 "panel",
                 at.standing().meeting(),
-                new Command.ListItem(reference, "review-1", step),
+                new AgendaCommand.ListItem(reference, "review-1", step),
                 CommandOptions.now()));
   }
 
@@ -249,13 +252,14 @@ class WorkListTest {
   void keep_an_attendee_present_when_a_change_of_attendance_is_refused(TestStore db) {
     TenantUser who = manager(db);
     MeetingView meeting = call(db, who, 0);
-    Command.Arrive asGuest =
-        new Command.Arrive(
+    AttendanceCommand.Arrive asGuest =
+        new AttendanceCommand.Arrive(
             MANAGER, AttendanceClass.IN_ATTENDANCE, MeetingMode.IN_ROOM, Optional.empty());
-    Command.Arrive asMember =
-        new Command.Arrive(MANAGER, AttendanceClass.MEMBER, MeetingMode.IN_ROOM, Optional.empty());
-    Command.Arrive online =
-        new Command.Arrive(
+    AttendanceCommand.Arrive asMember =
+        new AttendanceCommand.Arrive(
+            MANAGER, AttendanceClass.MEMBER, MeetingMode.IN_ROOM, Optional.empty());
+    AttendanceCommand.Arrive online =
+        new AttendanceCommand.Arrive(
             MANAGER, AttendanceClass.IN_ATTENDANCE, MeetingMode.REMOTE, Optional.empty());
     String id = meeting.standing().meeting();
     Casework casework = casework(db);
@@ -263,7 +267,12 @@ class WorkListTest {
     Outcome<MeetingView> refused =
         casework
             .meetings()
-            .execute(who, "panel", id, new Command.AttendOtherwise(asMember), CommandOptions.now());
+            .execute(
+                who,
+                "panel",
+                id,
+                new AttendanceCommand.AttendOtherwise(asMember),
+                CommandOptions.now());
     assertInstanceOf(Outcome.Refused.class, refused);
     assertEquals(
         1, casework.meetings().view(who, "panel", id).orElseThrow().standing().present().size());
@@ -272,7 +281,11 @@ class WorkListTest {
             casework
                 .meetings()
                 .execute(
-                    who, "panel", id, new Command.AttendOtherwise(online), CommandOptions.now()));
+                    who,
+                    "panel",
+                    id,
+                    new AttendanceCommand.AttendOtherwise(online),
+                    CommandOptions.now()));
     assertEquals(
         List.of(MeetingMode.REMOTE),
         after.standing().present().stream().map(a -> a.mode()).toList());
@@ -285,11 +298,11 @@ class WorkListTest {
     MeetingView meeting = list(db, who, call(db, who, 7 * 24), reference);
     PersonId nobody = new PersonId("A B <b>é");
     String item = meeting.standing().items().get(0).item();
-    for (Command.OnMeeting command :
+    for (MeetingCommand command :
         List.of(
-            new Command.Arrive(
+            new AttendanceCommand.Arrive(
                 nobody, AttendanceClass.INVITEE, MeetingMode.IN_ROOM, Optional.empty()),
-            new Command.DeclareInterest(item, nobody))) {
+            new AgendaCommand.DeclareInterest(item, nobody))) {
       Outcome<MeetingView> outcome =
           casework(db)
               .meetings()

@@ -30,10 +30,16 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -111,9 +117,9 @@ public final class CasePageFixture {
     Map<String, Value> answers = answers(type.referral().asks(), option, yes);
     return tryAppend(
         THEN,
-        new JournalEvent.CaseOpened("T-2026-0001"),
-        new JournalEvent.FactsRecorded(facts),
-        new JournalEvent.ReviewOpened("review-1", type.id(), agency, answers));
+        new ReviewEvent.CaseOpened("T-2026-0001"),
+        new ReviewEvent.FactsRecorded(facts),
+        new ReviewEvent.ReviewOpened("review-1", type.id(), agency, answers));
   }
 
   public static Map<String, Value> answers(List<PathwayQuestion> asks, int option, boolean yes) {
@@ -172,7 +178,7 @@ public final class CasePageFixture {
   public CasePageFixture advance() {
     tryAppend(
         THEN,
-        new JournalEvent.AgenciesNamed(
+        new AgencyEvent.AgenciesNamed(
             "review-1", Set.copyOf(framework.agencies().keySet().stream().limit(3).toList())));
     for (Step step : type.steps()) {
       if (step instanceof Step.Obligation duty
@@ -181,7 +187,7 @@ public final class CasePageFixture {
         Map<String, Value> answers = answers(duty.asks(), 0, true);
         tryAppend(
             THEN.plusSeconds(3600),
-            new JournalEvent.StepDone("review-1", step.id(), Optional.empty(), answer, answers));
+            new ProgressEvent.StepDone("review-1", step.id(), Optional.empty(), answer, answers));
       }
     }
     return this;
@@ -290,8 +296,8 @@ public final class CasePageFixture {
   public MeetingView meeting(Step.Decision step) {
     String body = ((Owner.OfBody) step.owner()).body();
     List<JournalEvent> what = new ArrayList<>();
-    what.add(new JournalEvent.MeetingCalled("m1", new AtInstant(NOW), MeetingMode.IN_ROOM));
-    what.add(new JournalEvent.ItemListed("m1", "i1", "case", "review-1", step.id()));
+    what.add(new MeetingEvent.MeetingCalled("m1", new AtInstant(NOW), MeetingMode.IN_ROOM));
+    what.add(new AgendaEvent.ItemListed("m1", "i1", "case", "review-1", step.id()));
     List<Seat> seats = framework.body(body).orElseThrow().seats();
     bodies.remove(body);
     Ruling ruling = Engine.validate(bodyFile(body), proposal(NOW, what));
@@ -336,7 +342,7 @@ public final class CasePageFixture {
   private void arrive(String body, Seat seat) {
     PersonId person = new PersonId("seat-" + seat.id());
     JournalEvent arrived =
-        new JournalEvent.Arrived(
+        new AttendanceEvent.Arrived(
             "m1",
             person,
             seat.agency(),

@@ -22,6 +22,7 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
@@ -86,8 +87,8 @@ public final class PathwayCaseFixture {
   public PathwayCaseFixture() {
     does(
         "manager",
-        new JournalEvent.CaseOpened("ES-2026-0001"),
-        new JournalEvent.ReviewOpened("review-1", "review", "council", Map.of()));
+        new ReviewEvent.CaseOpened("ES-2026-0001"),
+        new ReviewEvent.ReviewOpened("review-1", "review", "council", Map.of()));
   }
 
   /** Records the events as the holder of this post. */

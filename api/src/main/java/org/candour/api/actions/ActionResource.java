@@ -21,10 +21,10 @@ import org.candour.api.json.WireCodes;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
 import org.candour.application.actions.ActionView;
-import org.candour.application.command.Command;
+import org.candour.application.command.ActionReportCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.TenantUser;
-import org.candour.domain.journal.JournalEvent.ActionReported.Progress;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.http.MaxBodySize;
 
 /** REST endpoint for one action, available to its owner and to users with access to its case. */
@@ -60,8 +60,8 @@ public class ActionResource {
   public Response report(JsonRequest form, @Context HttpHeaders headers) {
     TenantUser who = callers.tenantUser(partnership);
     requireAction(who);
-    Command.ReportAction command =
-        new Command.ReportAction(
+    ActionReportCommand.ReportAction command =
+        new ActionReportCommand.ReportAction(
             action, form.oneOf("progress", PROGRESS, Progress.UNDER_WAY), form.narrative("text"));
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();

@@ -19,7 +19,7 @@ import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.CalendarCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -64,7 +64,7 @@ public class ClosuresResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
   public Response preview(@PathParam("partnership") String partnership, JsonRequest form) {
-    Command.CloseDays command = readCloseCommand(form);
+    CalendarCommand.CloseDays command = readCloseCommand(form);
     form.validate();
     return OutcomeResponses.withoutETag(
         casework.closures().forecastImpact(callers.tenantUser(partnership), command),
@@ -100,7 +100,7 @@ public class ClosuresResource {
       JsonRequest form,
       @Context HttpHeaders headers) {
     return execute(
-        partnership, new Command.OpenDays(place, form.narrative("reason")), form, headers);
+        partnership, new CalendarCommand.OpenDays(place, form.narrative("reason")), form, headers);
   }
 
   /**
@@ -118,18 +118,20 @@ public class ClosuresResource {
       @Context HttpHeaders headers) {
     return execute(
         partnership,
-        new Command.AnswerDays(place, form.flag("agrees"), form.optionalNarrative("reason")),
+        new CalendarCommand.AnswerDays(
+            place, form.flag("agrees"), form.optionalNarrative("reason")),
         form,
         headers);
   }
 
-  private static Command.CloseDays readCloseCommand(JsonRequest form) {
+  private static CalendarCommand.CloseDays readCloseCommand(JsonRequest form) {
     LocalDate from = form.day("from");
-    return new Command.CloseDays(from, form.optionalDay("until").orElse(from), form.text("name"));
+    return new CalendarCommand.CloseDays(
+        from, form.optionalDay("until").orElse(from), form.text("name"));
   }
 
   private Response execute(
-      String partnership, Command.OnDays command, JsonRequest form, HttpHeaders headers) {
+      String partnership, CalendarCommand command, JsonRequest form, HttpHeaders headers) {
     CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
     form.validate();
     return OutcomeResponses.withoutETag(

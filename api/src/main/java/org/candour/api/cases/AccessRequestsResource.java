@@ -17,7 +17,7 @@ import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.json.JsonResponse;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessRequestCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.TenantUser;
 import org.candour.http.MaxBodySize;
@@ -47,7 +47,7 @@ public class AccessRequestsResource {
       JsonRequest form,
       @Context HttpHeaders headers) {
     TenantUser who = callers.caller(partnership).who();
-    Command.AskAccess asks = AccessCommandParser.request(form);
+    AccessRequestCommand.AskAccess asks = AccessCommandParser.request(form);
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();
     return OutcomeResponses.withoutETag(

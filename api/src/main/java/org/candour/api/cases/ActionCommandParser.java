@@ -2,16 +2,17 @@ package org.candour.api.cases;
 
 import java.util.List;
 import org.candour.api.json.JsonRequest;
-import org.candour.application.command.Command;
-import org.candour.application.command.Command.AgreeActions.Agreed;
+import org.candour.application.command.ActionCommand;
+import org.candour.application.command.ActionCommand.AgreeActions.Agreed;
+import org.candour.application.command.CaseCommand;
 import org.candour.domain.framework.Framework;
 
 /** Parses the commands with which the business unit manages recommendations and actions. */
 final class ActionCommandParser {
   private ActionCommandParser() {}
 
-  static Command.OnCase agree(JsonRequest form, Framework framework) {
-    return new Command.AgreeActions(
+  static CaseCommand agree(JsonRequest form, Framework framework) {
+    return new ActionCommand.AgreeActions(
         form.text("review"),
         form.optionalText("step"),
         form.optionalText("recommendation"),
@@ -27,8 +28,8 @@ final class ActionCommandParser {
                         jsonRequest.day("by")))));
   }
 
-  static Command.OnCase change(JsonRequest form, Framework framework) {
-    return new Command.ChangeAction(
+  static CaseCommand change(JsonRequest form, Framework framework) {
+    return new ActionCommand.ChangeAction(
         form.text("action"),
         form.text("agency"),
         form.optionalPerson("person"),
@@ -36,12 +37,12 @@ final class ActionCommandParser {
         form.narrative("reason"));
   }
 
-  static Command.OnCase answer(JsonRequest form, Framework framework) {
-    return new Command.AnswerAction(
+  static CaseCommand answer(JsonRequest form, Framework framework) {
+    return new ActionCommand.AnswerAction(
         form.text("action"), form.flag("accepts"), form.optionalNarrative("text"));
   }
 
-  static Command.OnCase remind(JsonRequest form, Framework framework) {
-    return new Command.RemindActions(form.texts("actions"));
+  static CaseCommand remind(JsonRequest form, Framework framework) {
+    return new ActionCommand.RemindActions(form.texts("actions"));
   }
 }

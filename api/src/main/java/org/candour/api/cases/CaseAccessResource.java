@@ -19,7 +19,7 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.TenantUser;
 import org.candour.http.MaxBodySize;
@@ -60,7 +60,7 @@ public class CaseAccessResource {
       JsonRequest form,
       @Context HttpHeaders headers) {
     TenantUser who = callers.caller(partnership).who();
-    Command.OnAccess command = AccessCommandParser.read(form);
+    AccessCommand command = AccessCommandParser.read(form);
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();
     return OutcomeResponses.withoutETag(

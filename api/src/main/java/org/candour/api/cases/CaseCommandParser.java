@@ -11,19 +11,26 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.json.WireCodes;
 import org.candour.api.view.ErasureCommandParser;
 import org.candour.api.view.FrameworkAnswerParsers;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.CorrectionCommand;
+import org.candour.application.command.DecisionCommand;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
+import org.candour.application.command.ScrutinyCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Agreed;
-import org.candour.domain.journal.JournalEvent.RecordAnswered;
-import org.candour.domain.journal.JournalEvent.ScrutinyNoted.Note;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 
 /** Parses requests for case commands. The {@code do} field selects the command. */
 public final class CaseCommandParser {
-  private static final Map<String, BiFunction<JsonRequest, Framework, Command.OnCase>> PARSERS =
+  private static final Map<String, BiFunction<JsonRequest, Framework, CaseCommand>> PARSERS =
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("open-review", CaseCommandParser::openReview),
@@ -65,49 +72,49 @@ public final class CaseCommandParser {
   }
 
   /** Parses the command. Validation errors are collected in the form. */
-  public static Command.OnCase read(JsonRequest form, Framework framework) {
+  public static CaseCommand read(JsonRequest form, Framework framework) {
     return form.oneOf("do", PARSERS, CaseCommandParser::placeholder).apply(form, framework);
   }
 
   /** Parses the referral that opens a case. */
-  public static Command.Refer referral(JsonRequest form, Framework framework) {
-    return new Command.Refer(
+  public static ReferralCommand.Refer referral(JsonRequest form, Framework framework) {
+    return new ReferralCommand.Refer(
         form.text("type"),
         form.text("agency"),
         FrameworkAnswerParsers.facts(framework).parseAll(form, "facts"),
         answers(form, framework));
   }
 
-  private static Command.OnCase placeholder(JsonRequest form, Framework framework) {
+  private static CaseCommand placeholder(JsonRequest form, Framework framework) {
     form.ignoreUnknownFields();
-    return new Command.RecordFacts(Map.of());
+    return new ReviewCommand.RecordFacts(Map.of());
   }
 
-  private static Command.OnCase openReview(JsonRequest form, Framework framework) {
-    return new Command.OpenReview(
+  private static CaseCommand openReview(JsonRequest form, Framework framework) {
+    return new ReviewCommand.OpenReview(
         form.text("type"),
         form.text("agency"),
         FrameworkAnswerParsers.facts(framework).parseAll(form, "facts"),
         answers(form, framework));
   }
 
-  private static Command.OnCase recordFacts(JsonRequest form, Framework framework) {
+  private static CaseCommand recordFacts(JsonRequest form, Framework framework) {
     Map<String, Value> facts = FrameworkAnswerParsers.facts(framework).parseAll(form, "facts");
     if (facts.isEmpty()) {
       form.addError("facts", "is missing or empty.", "Send at least one fact.");
     }
-    return new Command.RecordFacts(facts);
+    return new ReviewCommand.RecordFacts(facts);
   }
 
-  private static Command.OnCase nameAgencies(JsonRequest form, Framework framework) {
+  private static CaseCommand nameAgencies(JsonRequest form, Framework framework) {
     Set<String> agencies = form.texts("agencies");
     if (agencies.isEmpty()) {
       form.addError("agencies", "is missing or empty.", "Name at least one agency.");
     }
-    return new Command.NameAgencies(form.text("review"), agencies);
+    return new AgencyCommand.NameAgencies(form.text("review"), agencies);
   }
 
-  private static Command.OnCase askAgencies(JsonRequest form, Framework framework) {
+  private static CaseCommand askAgencies(JsonRequest form, Framework framework) {
     Map<String, PersonId> contacts = new TreeMap<>();
     form.objects(
             "contacts",
@@ -117,7 +124,7 @@ public final class CaseCommandParser {
     form.objects(
             "days", jsonRequest -> Map.entry(jsonRequest.text("agency"), jsonRequest.day("until")))
         .forEach(deadline -> days.put(deadline.getKey(), deadline.getValue()));
-    return new Command.AskAgencies(
+    return new AgencyCommand.AskAgencies(
         form.text("review"),
         form.text("step"),
         form.texts("agencies"),
@@ -126,14 +133,14 @@ public final class CaseCommandParser {
         days);
   }
 
-  private static Command.OnCase remindAgencies(JsonRequest form, Framework framework) {
-    return new Command.RemindAgencies(
+  private static CaseCommand remindAgencies(JsonRequest form, Framework framework) {
+    return new AgencyCommand.RemindAgencies(
         form.text("review"), form.text("step"), form.texts("agencies"));
   }
 
-  private static Command.OnCase doStep(JsonRequest form, Framework framework) {
+  private static CaseCommand doStep(JsonRequest form, Framework framework) {
     String step = form.text("step");
-    return new Command.DoStep(
+    return new ProgressCommand.DoStep(
         reviewOrCase(form, framework, step),
         step,
         form.optionalText("agency"),
@@ -151,29 +158,29 @@ public final class CaseCommandParser {
     return form.optionalText("review").filter(review -> !caseDuty).orElse(ReviewType.OF_CASE);
   }
 
-  private static Command.OnCase sendNotice(JsonRequest form, Framework framework) {
+  private static CaseCommand sendNotice(JsonRequest form, Framework framework) {
     String step = form.text("step");
-    return new Command.SendNotice(reviewOrCase(form, framework, step), step);
+    return new ProgressCommand.SendNotice(reviewOrCase(form, framework, step), step);
   }
 
-  private static Command.OnCase planDay(JsonRequest form, Framework framework) {
+  private static CaseCommand planDay(JsonRequest form, Framework framework) {
     String step = form.text("step");
-    return new Command.PlanDay(reviewOrCase(form, framework, step), step, form.when("on"));
+    return new ProgressCommand.PlanDay(reviewOrCase(form, framework, step), step, form.when("on"));
   }
 
-  private static Command.OnCase decide(JsonRequest form, Framework framework) {
-    return new Command.Decide(
+  private static CaseCommand decide(JsonRequest form, Framework framework) {
+    return new DecisionCommand.Decide(
         form.text("review"), form.text("step"), form.text("option"), answers(form, framework));
   }
 
-  private static Command.OnCase endorse(JsonRequest form, Framework framework) {
-    return new Command.Endorse(
+  private static CaseCommand endorse(JsonRequest form, Framework framework) {
+    return new DecisionCommand.Endorse(
         form.text("review"), form.text("step"), form.text("outcome"), answers(form, framework));
   }
 
-  private static Command.OnCase extend(JsonRequest form, Framework framework) {
+  private static CaseCommand extend(JsonRequest form, Framework framework) {
     String step = form.text("step");
-    return new Command.Extend(
+    return new ProgressCommand.Extend(
         reviewOrCase(form, framework, step),
         step,
         form.text("rule"),
@@ -181,33 +188,34 @@ public final class CaseCommandParser {
         form.narrative("reason"));
   }
 
-  private static Command.OnCase raise(JsonRequest form, Framework framework) {
-    return new Command.RaiseDisagreement(
+  private static CaseCommand raise(JsonRequest form, Framework framework) {
+    return new DecisionCommand.RaiseDisagreement(
         form.text("review"), form.text("step"), form.narrative("reason"));
   }
 
-  private static Command.OnCase escalate(JsonRequest form, Framework framework) {
-    return new Command.EscalateDisagreement(
+  private static CaseCommand escalate(JsonRequest form, Framework framework) {
+    return new DecisionCommand.EscalateDisagreement(
         form.text("review"), form.text("step"), form.number("rung"), form.narrative("reason"));
   }
 
-  private static Command.OnCase settle(JsonRequest form, Framework framework) {
-    return new Command.SettleDisagreement(
+  private static CaseCommand settle(JsonRequest form, Framework framework) {
+    return new DecisionCommand.SettleDisagreement(
         form.text("review"), form.text("step"), form.text("option"), answers(form, framework));
   }
 
-  private static Command.OnCase note(JsonRequest form, Framework framework) {
-    return new Command.NoteScrutiny(
+  private static CaseCommand note(JsonRequest form, Framework framework) {
+    return new ScrutinyCommand.NoteScrutiny(
         form.oneOf("note", NOTES, Note.OBSERVATION), form.narrative("text"));
   }
 
-  private static Command.OnCase answerChallenge(JsonRequest form, Framework framework) {
-    return new Command.AnswerChallenge(form.sequenceNumber("place"), form.narrative("text"));
+  private static CaseCommand answerChallenge(JsonRequest form, Framework framework) {
+    return new ScrutinyCommand.AnswerChallenge(
+        form.sequenceNumber("place"), form.narrative("text"));
   }
 
-  private static Command.OnCase agree(JsonRequest form, Framework framework) {
+  private static CaseCommand agree(JsonRequest form, Framework framework) {
     String step = form.text("step");
-    return new Command.Agree(
+    return new DecisionCommand.Agree(
         reviewOrCase(form, framework, step),
         step,
         form.oneOf("act", ACTS, Agreed.Act.ENDORSE),
@@ -217,28 +225,28 @@ public final class CaseCommandParser {
         answers(form, framework));
   }
 
-  private static Command.OnCase answerRecord(JsonRequest form, Framework framework) {
-    return new Command.AnswerRecord(
+  private static CaseCommand answerRecord(JsonRequest form, Framework framework) {
+    return new CorrectionCommand.AnswerRecord(
         form.sequenceNumber("place"),
         form.oneOf("answer", RECORD_ANSWERS, RecordAnswered.Answer.RIGHT),
         form.optionalNarrative("text"));
   }
 
-  private static Command.OnCase setAside(JsonRequest form, Framework framework) {
-    return new Command.SetAside(form.optionalText("instead"), form.narrative("reason"));
+  private static CaseCommand setAside(JsonRequest form, Framework framework) {
+    return new ReviewCommand.SetAside(form.optionalText("instead"), form.narrative("reason"));
   }
 
-  private static Command.OnCase correct(JsonRequest form, Framework framework) {
+  private static CaseCommand correct(JsonRequest form, Framework framework) {
     long place = form.sequenceNumber("place");
     String field = form.text("field");
-    return new Command.Correct(place, field, replacement(form, field, framework));
+    return new CorrectionCommand.Correct(place, field, replacement(form, field, framework));
   }
 
   private static Value replacement(JsonRequest form, String field, Framework framework) {
-    if (field.equals(JournalEvent.Corrected.WITHDRAWN)) {
+    if (field.equals(CorrectionEvent.Corrected.WITHDRAWN)) {
       return new Value.YesNo(true);
     }
-    if (field.equals(JournalEvent.Corrected.HAPPENED)) {
+    if (field.equals(CorrectionEvent.Corrected.HAPPENED)) {
       return new Value.Moment(form.when("value"));
     }
     JsonNode sent = form.answer("value");

@@ -28,8 +28,9 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.domain.framework.Framework;
 import org.candour.http.MaxBodySize;
@@ -83,7 +84,7 @@ public class CasesResource {
       @Context HttpHeaders headers,
       @Context UriInfo here) {
     Framework framework = callers.caller(partnership).framework();
-    Command.Refer referral = CaseCommandParser.referral(form, framework);
+    ReferralCommand.Refer referral = CaseCommandParser.referral(form, framework);
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();
     return RESPONSES.created(
@@ -145,7 +146,7 @@ public class CasesResource {
       @Context HttpHeaders headers) {
     TenantUser who = callers.tenantUser(partnership);
     CaseView view = casework.cases().view(who, reference).orElseThrow(ProblemException::notFound);
-    Command.OnCase command = CaseCommandParser.read(form, view.framework());
+    CaseCommand command = CaseCommandParser.read(form, view.framework());
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();
     return RESPONSES.toResponse(

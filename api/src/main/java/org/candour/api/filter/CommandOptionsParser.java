@@ -14,6 +14,8 @@ import org.candour.api.problem.ProblemException;
 import org.candour.api.problem.ProblemType;
 import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.DecisionCommand;
+import org.candour.application.command.ProgressCommand;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.EventTime;
 import org.candour.http.IdempotencyKey;
@@ -31,7 +33,7 @@ public record CommandOptionsParser(HttpHeaders headers) {
    * checked if sent.
    */
   private static final Set<Class<?>> IF_MATCH_OPTIONAL =
-      Set.of(Command.Extend.class, Command.RaiseDisagreement.class);
+      Set.of(ProgressCommand.Extend.class, DecisionCommand.RaiseDisagreement.class);
 
   /** Parses the options from both body and headers. */
   public CommandOptions parse(JsonRequest form) {

@@ -22,7 +22,7 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
 import org.candour.application.casemigration.DryRunService;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseMigrationCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.TenantUser;
 import org.candour.application.policy.VersionView;
@@ -109,8 +109,8 @@ public class CaseMigrationResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.TRIAL)
   public Response startMigration(JsonRequest form, @Context HttpHeaders headers) {
-    Command.MoveCases command =
-        new Command.MoveCases(versionNumber(), List.copyOf(form.texts("cases")));
+    CaseMigrationCommand.MoveCases command =
+        new CaseMigrationCommand.MoveCases(versionNumber(), List.copyOf(form.texts("cases")));
     CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
     form.validate();
     return OutcomeResponses.withoutETag(

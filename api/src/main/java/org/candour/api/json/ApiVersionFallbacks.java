@@ -6,7 +6,26 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.candour.application.store.ReadKind;
 import org.candour.domain.form.FieldKind;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.CalendarEvent;
+import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DutyEvent;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.InvitationEvent;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.PersonEvent;
+import org.candour.domain.journal.PolicyEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.RestoreEvent;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.journal.WebhookEvent;
 
 /**
  * Fallbacks for codes added after the first API version, keyed by enum constant or class. A client
@@ -33,102 +52,107 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   public static final ApiVersionFallbacks TODAY =
       new ApiVersionFallbacks(
           Map.ofEntries(
-              Map.entry(JournalEvent.Agreed.class, fallbackTo(JournalEvent.DeclarationsMade.class)),
+              Map.entry(DecisionEvent.Agreed.class, fallbackTo(AccessEvent.DeclarationsMade.class)),
+              Map.entry(AccessEvent.AnswerAgreed.class, fallbackTo(AccessEvent.AccessAsked.class)),
               Map.entry(
-                  JournalEvent.AnswerAgreed.class, fallbackTo(JournalEvent.AccessAsked.class)),
+                  CorrectionEvent.RecordAnswered.class,
+                  fallbackTo(ScrutinyEvent.ChallengeAnswered.class)),
               Map.entry(
-                  JournalEvent.RecordAnswered.class,
-                  fallbackTo(JournalEvent.ChallengeAnswered.class)),
+                  ProgressEvent.SittingCalledOff.class,
+                  fallbackTo(CorrectionEvent.Corrected.class)),
               Map.entry(
-                  JournalEvent.SittingCalledOff.class, fallbackTo(JournalEvent.Corrected.class)),
-              Map.entry(JournalEvent.CaseSetAside.class, fallbackTo(JournalEvent.Corrected.class)),
+                  ReviewEvent.CaseSetAside.class, fallbackTo(CorrectionEvent.Corrected.class)),
               Map.entry(
-                  JournalEvent.HoldPlaced.class,
-                  new Fallback(HOLDS, JournalEvent.FactsRecorded.class)),
+                  RetentionEvent.HoldPlaced.class,
+                  new Fallback(HOLDS, ReviewEvent.FactsRecorded.class)),
               Map.entry(
-                  JournalEvent.HoldLifted.class,
-                  new Fallback(HOLDS, JournalEvent.FactsRecorded.class)),
+                  RetentionEvent.HoldLifted.class,
+                  new Fallback(HOLDS, ReviewEvent.FactsRecorded.class)),
               Map.entry(
-                  JournalEvent.RetentionEnded.class,
-                  new Fallback(HOLDS, JournalEvent.FactsRecorded.class)),
+                  RetentionEvent.RetentionEnded.class,
+                  new Fallback(HOLDS, ReviewEvent.FactsRecorded.class)),
               Map.entry(
-                  JournalEvent.GoesByVersion.class, fallbackTo(JournalEvent.FactsRecorded.class)),
+                  CaseMigrationEvent.GoesByVersion.class,
+                  fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(
-                  JournalEvent.AgenciesAsked.class, fallbackTo(JournalEvent.AgenciesNamed.class)),
+                  AgencyEvent.AgenciesAsked.class, fallbackTo(AgencyEvent.AgenciesNamed.class)),
               Map.entry(
-                  JournalEvent.NoticeSent.class, fallbackTo(JournalEvent.FactsRecorded.class)),
+                  ProgressEvent.NoticeSent.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
+              Map.entry(FileEvent.FileAttached.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(
-                  JournalEvent.FileAttached.class, fallbackTo(JournalEvent.FactsRecorded.class)),
+                  MeetingEvent.MeetingFileAttached.class,
+                  fallbackTo(MeetingEvent.MeetingCalled.class)),
               Map.entry(
-                  JournalEvent.MeetingFileAttached.class,
-                  fallbackTo(JournalEvent.MeetingCalled.class)),
+                  ActionPlanEvent.Recommended.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(
-                  JournalEvent.Recommended.class, fallbackTo(JournalEvent.FactsRecorded.class)),
+                  ActionPlanEvent.ActionAgreed.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(
-                  JournalEvent.ActionAgreed.class, fallbackTo(JournalEvent.FactsRecorded.class)),
+                  ActionPlanEvent.ActionReported.class,
+                  fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(
-                  JournalEvent.ActionReported.class, fallbackTo(JournalEvent.FactsRecorded.class)),
+                  ActionPlanEvent.ActionChanged.class, fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(
-                  JournalEvent.ActionChanged.class, fallbackTo(JournalEvent.FactsRecorded.class)),
+                  ActionPlanEvent.ActionsReminded.class,
+                  fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(
-                  JournalEvent.ActionsReminded.class, fallbackTo(JournalEvent.FactsRecorded.class)),
-              Map.entry(
-                  JournalEvent.ActionAnswered.class, fallbackTo(JournalEvent.FactsRecorded.class)),
+                  ActionPlanEvent.ActionAnswered.class,
+                  fallbackTo(ReviewEvent.FactsRecorded.class)),
               Map.entry(ReadKind.ACTIONS, fallbackTo(ReadKind.CASE)),
               Map.entry(ReadKind.SEARCH, new Fallback(DECEMBER_26, ReadKind.CASE)),
               Map.entry(ReadKind.SUBJECT_ACCESS, new Fallback(DECEMBER_26, ReadKind.EXPORT)),
               Map.entry(ReadKind.FILE, fallbackTo(ReadKind.PAPER)),
               Map.entry(FieldKind.CHRONOLOGY, fallbackTo(FieldKind.GROUP)),
-              Map.entry(JournalEvent.TakesPart.class, fallbackTo(JournalEvent.AccessGiven.class)),
+              Map.entry(AccessEvent.TakesPart.class, fallbackTo(AccessEvent.AccessGiven.class)),
               Map.entry(
-                  JournalEvent.TakesPartNoLonger.class, fallbackTo(JournalEvent.AccessEnded.class)),
+                  AccessEvent.TakesPartNoLonger.class, fallbackTo(AccessEvent.AccessEnded.class)),
               Map.entry(
-                  JournalEvent.MeetingMoved.class, fallbackTo(JournalEvent.MeetingCalled.class)),
+                  MeetingEvent.MeetingMoved.class, fallbackTo(MeetingEvent.MeetingCalled.class)),
               Map.entry(
-                  JournalEvent.MeetingCalledOff.class, fallbackTo(JournalEvent.Corrected.class)),
+                  MeetingEvent.MeetingCalledOff.class, fallbackTo(CorrectionEvent.Corrected.class)),
               Map.entry(
-                  JournalEvent.MeetingLinked.class, fallbackTo(JournalEvent.MeetingCalled.class)),
+                  MeetingEvent.MeetingLinked.class, fallbackTo(MeetingEvent.MeetingCalled.class)),
               Map.entry(
-                  JournalEvent.MeetingAnswered.class, fallbackTo(JournalEvent.MeetingCalled.class)),
+                  MeetingEvent.MeetingAnswered.class, fallbackTo(MeetingEvent.MeetingCalled.class)),
               Map.entry(
-                  JournalEvent.MinutesSent.class, fallbackTo(JournalEvent.MeetingCalled.class)),
+                  MinutesEvent.MinutesSent.class, fallbackTo(MeetingEvent.MeetingCalled.class)),
               Map.entry(
-                  JournalEvent.MinutesAnswered.class, fallbackTo(JournalEvent.MeetingCalled.class)),
-              Map.entry(JournalEvent.PolicySent.class, fallbackTo(JournalEvent.PersonNamed.class)),
+                  MinutesEvent.MinutesAnswered.class, fallbackTo(MeetingEvent.MeetingCalled.class)),
+              Map.entry(PolicyEvent.PolicySent.class, fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.PolicyApproved.class, fallbackTo(JournalEvent.PersonNamed.class)),
+                  PolicyEvent.PolicyApproved.class, fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.PolicyReturned.class, fallbackTo(JournalEvent.PersonNamed.class)),
+                  PolicyEvent.PolicyReturned.class, fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.PolicyWithdrawn.class, fallbackTo(JournalEvent.PersonNamed.class)),
+                  PolicyEvent.PolicyWithdrawn.class, fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.ReadingConfirmed.class, fallbackTo(JournalEvent.PersonNamed.class)),
+                  PolicyEvent.ReadingConfirmed.class, fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.DatabaseRestored.class, fallbackTo(JournalEvent.PersonNamed.class)),
-              Map.entry(JournalEvent.ProgramTold.class, fallbackTo(JournalEvent.PersonNamed.class)),
+                  RestoreEvent.DatabaseRestored.class, fallbackTo(PersonEvent.PersonNamed.class)),
+              Map.entry(WebhookEvent.ProgramTold.class, fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.PersonInvited.class, fallbackTo(JournalEvent.PersonNamed.class)),
+                  InvitationEvent.PersonInvited.class, fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.InvitationAccepted.class,
-                  fallbackTo(JournalEvent.PersonNamed.class)),
+                  InvitationEvent.InvitationAccepted.class,
+                  fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.InvitationWithdrawn.class,
-                  fallbackTo(JournalEvent.PersonNamed.class)),
+                  InvitationEvent.InvitationWithdrawn.class,
+                  fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.AccountConfirmationRequested.class,
-                  new Fallback(DECEMBER_26, JournalEvent.PersonNamed.class)),
+                  InvitationEvent.AccountConfirmationRequested.class,
+                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.AccountConfirmed.class,
-                  new Fallback(DECEMBER_26, JournalEvent.PersonNamed.class)),
+                  InvitationEvent.AccountConfirmed.class,
+                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
               Map.entry(
-                  JournalEvent.AccountDeclined.class,
-                  new Fallback(DECEMBER_26, JournalEvent.PersonNamed.class)),
-              Map.entry(JournalEvent.HowToReach.class, fallbackTo(JournalEvent.PersonNamed.class)),
-              Map.entry(JournalEvent.DaysClosed.class, fallbackTo(JournalEvent.DutyDone.class)),
-              Map.entry(JournalEvent.DaysOpened.class, fallbackTo(JournalEvent.Corrected.class)),
+                  InvitationEvent.AccountDeclined.class,
+                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
+              Map.entry(PersonEvent.HowToReach.class, fallbackTo(PersonEvent.PersonNamed.class)),
+              Map.entry(CalendarEvent.DaysClosed.class, fallbackTo(DutyEvent.DutyDone.class)),
               Map.entry(
-                  JournalEvent.DaysAnswered.class,
-                  fallbackTo(JournalEvent.ChallengeAnswered.class))));
+                  CalendarEvent.DaysOpened.class, fallbackTo(CorrectionEvent.Corrected.class)),
+              Map.entry(
+                  CalendarEvent.DaysAnswered.class,
+                  fallbackTo(ScrutinyEvent.ChallengeAnswered.class))));
 
   /** The version that introduced a code, and the code sent to older clients instead. */
   public record Fallback(LocalDate since, Object before) {}

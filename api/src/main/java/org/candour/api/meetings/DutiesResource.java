@@ -21,6 +21,8 @@ import org.candour.api.json.JsonResponse;
 import org.candour.application.Casework;
 import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.DutyCommand;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.BodyView;
 
@@ -58,13 +60,13 @@ public class DutiesResource {
     Command command = MeetingCommandParser.duty(form, duty);
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();
-    if (command instanceof Command.Erase erases) {
+    if (command instanceof ErasureCommand.Erase erases) {
       return RESPONSES.toResponse(casework.duties().erase(who, duty, erases, terms));
     }
     return RESPONSES.toResponse(
-        command instanceof Command.TakeBackDuty takesBack
+        command instanceof DutyCommand.TakeBackDuty takesBack
             ? casework.duties().withdraw(who, takesBack, terms)
-            : casework.duties().recordDone(who, (Command.DoDuty) command, terms));
+            : casework.duties().recordDone(who, (DutyCommand.DoDuty) command, terms));
   }
 
   /** The duties, ordered by the body they belong to. */

@@ -9,7 +9,13 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.json.WireCodes;
 import org.candour.api.view.ErasureCommandParser;
 import org.candour.api.view.FrameworkAnswerParsers;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.Command;
+import org.candour.application.command.DutyCommand;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.NewMeetingCommand;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.framework.Framework;
@@ -23,7 +29,7 @@ public final class MeetingCommandParser {
   private static final Map<String, AttendanceClass> CLASSES = WireCodes.all(AttendanceClass.class);
   private static final Map<String, Ballot> BALLOTS = WireCodes.all(Ballot.class);
 
-  private static final Map<String, BiFunction<JsonRequest, Framework, Command.OnMeeting>> PARSERS =
+  private static final Map<String, BiFunction<JsonRequest, Framework, MeetingCommand>> PARSERS =
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("list-item", MeetingCommandParser::listItem),
@@ -45,9 +51,10 @@ public final class MeetingCommandParser {
   private static final Map<String, BiFunction<JsonRequest, String, Command>> DUTIES =
       new TreeMap<>(
           Map.of(
-              "do-duty", (form, duty) -> new Command.DoDuty(duty, form.optionalNarrative("note")),
+              "do-duty",
+                  (form, duty) -> new DutyCommand.DoDuty(duty, form.optionalNarrative("note")),
               "take-back-duty",
-                  (form, duty) -> new Command.TakeBackDuty(duty, form.sequenceNumber("place")),
+                  (form, duty) -> new DutyCommand.TakeBackDuty(duty, form.sequenceNumber("place")),
               "erase", (form, duty) -> ErasureCommandParser.read(form)));
 
   private MeetingCommandParser() {}
@@ -60,8 +67,8 @@ public final class MeetingCommandParser {
   /**
    * Parses a command to call a meeting of the body. Validation errors are collected in the form.
    */
-  public static Command.CallMeeting call(JsonRequest form, String body) {
-    return new Command.CallMeeting(
+  public static NewMeetingCommand.CallMeeting call(JsonRequest form, String body) {
+    return new NewMeetingCommand.CallMeeting(
         body, form.when("startsAt"), form.oneOf("mode", MODES, MeetingMode.IN_ROOM));
   }
 
@@ -73,71 +80,72 @@ public final class MeetingCommandParser {
   }
 
   /** Parses a meeting command. Validation errors are collected in the form. */
-  public static Command.OnMeeting read(JsonRequest form, Framework framework) {
+  public static MeetingCommand read(JsonRequest form, Framework framework) {
     return form.oneOf("do", PARSERS, MeetingCommandParser::placeholder).apply(form, framework);
   }
 
-  private static Command.OnMeeting placeholder(JsonRequest form, Framework framework) {
+  private static MeetingCommand placeholder(JsonRequest form, Framework framework) {
     form.ignoreUnknownFields();
-    return new Command.CorrectAttendance(0);
+    return new AttendanceCommand.CorrectAttendance(0);
   }
 
   private static Command placeholder(JsonRequest form, String duty) {
     form.ignoreUnknownFields();
-    return new Command.TakeBackDuty(duty, 0);
+    return new DutyCommand.TakeBackDuty(duty, 0);
   }
 
-  private static Command.OnMeeting listItem(JsonRequest form, Framework framework) {
-    return new Command.ListItem(form.text("reference"), form.text("review"), form.text("step"));
+  private static MeetingCommand listItem(JsonRequest form, Framework framework) {
+    return new AgendaCommand.ListItem(
+        form.text("reference"), form.text("review"), form.text("step"));
   }
 
-  private static Command.OnMeeting move(JsonRequest form, Framework framework) {
-    return new Command.MoveMeeting(form.when("startsAt"));
+  private static MeetingCommand move(JsonRequest form, Framework framework) {
+    return new ScheduleCommand.MoveMeeting(form.when("startsAt"));
   }
 
-  private static Command.OnMeeting callOff(JsonRequest form, Framework framework) {
-    return new Command.CallOffMeeting(form.narrative("reason"));
+  private static MeetingCommand callOff(JsonRequest form, Framework framework) {
+    return new ScheduleCommand.CallOffMeeting(form.narrative("reason"));
   }
 
-  private static Command.OnMeeting link(JsonRequest form, Framework framework) {
-    return new Command.LinkMeeting(form.optionalNarrative("link").orElse(""));
+  private static MeetingCommand link(JsonRequest form, Framework framework) {
+    return new ScheduleCommand.LinkMeeting(form.optionalNarrative("link").orElse(""));
   }
 
-  private static Command.OnMeeting answerInvitation(JsonRequest form, Framework framework) {
-    return new Command.AnswerInvitation(
+  private static MeetingCommand answerInvitation(JsonRequest form, Framework framework) {
+    return new ScheduleCommand.AnswerInvitation(
         form.person("person"), form.flag("comes"), form.optionalPerson("deputy"));
   }
 
-  private static Command.OnMeeting arrive(JsonRequest form, Framework framework) {
-    return new Command.Arrive(
+  private static MeetingCommand arrive(JsonRequest form, Framework framework) {
+    return new AttendanceCommand.Arrive(
         form.person("person"),
         form.oneOf("as", CLASSES, AttendanceClass.INVITEE),
         form.oneOf("mode", MODES, MeetingMode.IN_ROOM),
         form.optionalText("seat"));
   }
 
-  private static Command.OnMeeting depart(JsonRequest form, Framework framework) {
-    return new Command.Depart(form.person("person"));
+  private static MeetingCommand depart(JsonRequest form, Framework framework) {
+    return new AttendanceCommand.Depart(form.person("person"));
   }
 
-  private static Command.OnMeeting takeChair(JsonRequest form, Framework framework) {
-    return new Command.TakeChair(form.person("person"));
+  private static MeetingCommand takeChair(JsonRequest form, Framework framework) {
+    return new AttendanceCommand.TakeChair(form.person("person"));
   }
 
-  private static Command.OnMeeting declareInterest(JsonRequest form, Framework framework) {
-    return new Command.DeclareInterest(form.text("item"), form.person("person"));
+  private static MeetingCommand declareInterest(JsonRequest form, Framework framework) {
+    return new AgendaCommand.DeclareInterest(form.text("item"), form.person("person"));
   }
 
-  private static Command.OnMeeting invite(JsonRequest form, Framework framework) {
-    return new Command.Invite(form.text("item"), form.person("person"));
+  private static MeetingCommand invite(JsonRequest form, Framework framework) {
+    return new AgendaCommand.Invite(form.text("item"), form.person("person"));
   }
 
-  private static Command.OnMeeting endInvitation(JsonRequest form, Framework framework) {
-    return new Command.EndInvitation(form.text("item"), form.person("person"));
+  private static MeetingCommand endInvitation(JsonRequest form, Framework framework) {
+    return new AgendaCommand.EndInvitation(form.text("item"), form.person("person"));
   }
 
-  private static Command.OnMeeting decideItem(JsonRequest form, Framework framework) {
-    return new Command.DecideItem(
+  private static MeetingCommand decideItem(JsonRequest form, Framework framework) {
+    return new AgendaCommand.DecideItem(
         form.text("item"),
         form.text("option"),
         FrameworkAnswerParsers.asks(framework).parseAll(form, "answers"),
@@ -145,12 +153,13 @@ public final class MeetingCommandParser {
         form.optionalSequenceNumber("adopts"));
   }
 
-  private static Command.OnMeeting disagreeOnItem(JsonRequest form, Framework framework) {
-    return new Command.DisagreeOnItem(form.text("item"), form.narrative("reason"), votes(form));
+  private static MeetingCommand disagreeOnItem(JsonRequest form, Framework framework) {
+    return new AgendaCommand.DisagreeOnItem(
+        form.text("item"), form.narrative("reason"), votes(form));
   }
 
-  private static Command.OnMeeting correctAttendance(JsonRequest form, Framework framework) {
-    return new Command.CorrectAttendance(form.sequenceNumber("place"));
+  private static MeetingCommand correctAttendance(JsonRequest form, Framework framework) {
+    return new AttendanceCommand.CorrectAttendance(form.sequenceNumber("place"));
   }
 
   private static List<Vote> votes(JsonRequest form) {

@@ -22,8 +22,9 @@ import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
 import org.candour.api.view.MeetingRowResponse;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.NewMeetingCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.MeetingView;
@@ -102,7 +103,7 @@ public class MeetingsResource {
       @Context HttpHeaders headers,
       @Context UriInfo here) {
     TenantUser who = callers.tenantUser(partnership);
-    Command.CallMeeting calls = MeetingCommandParser.call(form, body);
+    NewMeetingCommand.CallMeeting calls = MeetingCommandParser.call(form, body);
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();
     return MEETING_RESPONSES.created(
@@ -139,7 +140,7 @@ public class MeetingsResource {
     TenantUser who = callers.tenantUser(partnership);
     MeetingView view =
         casework.meetings().view(who, body, meeting).orElseThrow(ProblemException::notFound);
-    Command.OnMeeting command = MeetingCommandParser.read(form, view.framework());
+    MeetingCommand command = MeetingCommandParser.read(form, view.framework());
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();
     return MEETING_RESPONSES.toResponse(

@@ -7,8 +7,8 @@ import org.candour.api.view.DueResponse;
 import org.candour.application.meetings.BodyView;
 import org.candour.domain.body.frequency.Frequency;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.DutyDone;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.time.EventTime;
 

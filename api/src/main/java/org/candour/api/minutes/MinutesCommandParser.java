@@ -5,25 +5,25 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.json.JsonRequest;
-import org.candour.application.command.Command;
+import org.candour.application.command.MinutesCommand;
 
 /** Parses requests for minutes commands. The {@code do} field selects the command. */
 public final class MinutesCommandParser {
-  private static final Map<String, Function<JsonRequest, Command.OnMinutes>> PARSERS =
+  private static final Map<String, Function<JsonRequest, MinutesCommand>> PARSERS =
       new TreeMap<>(
           Map.of(
               "write-minutes",
                   form ->
-                      new Command.WriteMinutes(
+                      new MinutesCommand.WriteMinutes(
                           form.text("part"),
                           form.optionalNarrative("text").orElse(""),
                           form.text("seen")),
-              "send-minutes", form -> new Command.SendMinutes(form.optionalPerson("chair")),
+              "send-minutes", form -> new MinutesCommand.SendMinutes(form.optionalPerson("chair")),
               "confirm-minutes",
-                  form -> new Command.AnswerMinutes(form.sequenceNumber("place"), true, ""),
+                  form -> new MinutesCommand.AnswerMinutes(form.sequenceNumber("place"), true, ""),
               "return-minutes",
                   form ->
-                      new Command.AnswerMinutes(
+                      new MinutesCommand.AnswerMinutes(
                           form.sequenceNumber("place"), false, form.narrative("reason"))));
 
   private MinutesCommandParser() {}
@@ -34,12 +34,12 @@ public final class MinutesCommandParser {
   }
 
   /** Parses the command. Validation errors are collected in the form. */
-  static Command.OnMinutes read(JsonRequest form) {
+  static MinutesCommand read(JsonRequest form) {
     return form.oneOf("do", PARSERS, MinutesCommandParser::placeholder).apply(form);
   }
 
-  private static Command.OnMinutes placeholder(JsonRequest form) {
+  private static MinutesCommand placeholder(JsonRequest form) {
     form.ignoreUnknownFields();
-    return new Command.AnswerMinutes(0, false, "");
+    return new MinutesCommand.AnswerMinutes(0, false, "");
   }
 }

@@ -20,8 +20,8 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.minutes.MinutesResponse.WaitingMinutes;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MinutesCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.minutes.MinutesPaper;
 import org.candour.application.minutes.MinutesView;
@@ -75,7 +75,7 @@ public class MinutesResource {
       @Context HttpHeaders headers) {
     TenantUser who = callers.tenantUser(partnership);
     view(body, meeting, Optional.empty());
-    Command.OnMinutes command = MinutesCommandParser.read(form);
+    MinutesCommand command = MinutesCommandParser.read(form);
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();
     return RESPONSES.toResponse(casework.minutes().execute(who, body, meeting, command, terms));

@@ -18,8 +18,8 @@ import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MailCommand;
 
 /**
  * REST endpoint for email preferences and undelivered emails. Its commands accept no command
@@ -50,7 +50,7 @@ public class MailResource {
       @PathParam("partnership") String partnership,
       JsonRequest form,
       @Context HttpHeaders headers) {
-    return execute(partnership, new Command.ChooseMail(form.flag("daily")), form, headers);
+    return execute(partnership, new MailCommand.ChooseMail(form.flag("daily")), form, headers);
   }
 
   /** Retries an undelivered email. */
@@ -61,11 +61,11 @@ public class MailResource {
       @PathParam("partnership") String partnership,
       JsonRequest form,
       @Context HttpHeaders headers) {
-    return execute(partnership, new Command.SendAgain(form.text("mail")), form, headers);
+    return execute(partnership, new MailCommand.SendAgain(form.text("mail")), form, headers);
   }
 
   private Response execute(
-      String partnership, Command.OnMail command, JsonRequest form, HttpHeaders headers) {
+      String partnership, MailCommand command, JsonRequest form, HttpHeaders headers) {
     CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
     form.validate();
     return OutcomeResponses.withoutETag(

@@ -10,7 +10,10 @@ import org.candour.api.json.WireCodes;
 import org.candour.api.people.PeopleResponse.Kind;
 import org.candour.api.view.ErasureCommandParser;
 import org.candour.api.view.FrameworkAnswerParsers;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.InvitationCommand;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.body.appointment.Deputises;
 import org.candour.domain.body.appointment.Holding;
@@ -18,7 +21,7 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded.Because;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded.Because;
 import org.candour.domain.tenancy.PersonId;
 
 /** Parses requests for commands about people. The {@code do} field selects the command. */
@@ -34,19 +37,20 @@ public final class PeopleCommandParser {
               Map.entry(
                   "invite-again",
                   (form, framework, handsOver) ->
-                      new Command.InviteAgain(form.person("person"), handsOver)),
+                      new InvitationCommand.InviteAgain(form.person("person"), handsOver)),
               Map.entry(
                   "withdraw-invitation",
                   (form, framework, handsOver) ->
-                      new Command.WithdrawInvitation(form.person("person"))),
+                      new InvitationCommand.WithdrawInvitation(form.person("person"))),
               Map.entry(
                   "confirm-account",
                   (form, framework, handsOver) ->
-                      new Command.ConfirmAccount(form.sequenceNumber("request"))),
+                      new InvitationCommand.ConfirmAccount(form.sequenceNumber("request"))),
               Map.entry(
                   "decline-account",
                   (form, framework, handsOver) ->
-                      new Command.DeclineAccount(form.sequenceNumber("request"), handsOver)),
+                      new InvitationCommand.DeclineAccount(
+                          form.sequenceNumber("request"), handsOver)),
               Map.entry("say-how-to-reach", (form, framework, handsOver) -> contactDetails(form)),
               Map.entry("appoint", (form, framework, handsOver) -> appoint(form, framework)),
               Map.entry("end-appointment", (form, framework, handsOver) -> end(form)),
@@ -56,7 +60,7 @@ public final class PeopleCommandParser {
   /** Parses one kind of command. */
   @FunctionalInterface
   private interface CommandReader {
-    Command.OnPeople of(JsonRequest form, Framework framework, boolean handsOver);
+    PeopleCommand of(JsonRequest form, Framework framework, boolean handsOver);
   }
 
   private PeopleCommandParser() {}
@@ -72,25 +76,25 @@ public final class PeopleCommandParser {
    * @param handsOver whether an invitation link is returned to the caller, because the service
    *     sends no email
    */
-  public static Command.OnPeople read(JsonRequest form, Framework framework, boolean handsOver) {
+  public static PeopleCommand read(JsonRequest form, Framework framework, boolean handsOver) {
     return form.oneOf("do", PARSERS, PeopleCommandParser::placeholder)
         .of(form, framework, handsOver);
   }
 
-  private static Command.OnPeople placeholder(
+  private static PeopleCommand placeholder(
       JsonRequest form, Framework framework, boolean handsOver) {
     form.ignoreUnknownFields();
-    return new Command.WithdrawAppointment(0, "");
+    return new AppointmentCommand.WithdrawAppointment(0, "");
   }
 
-  private static Command.OnPeople name(JsonRequest form) {
-    return new Command.NamePerson(
+  private static PeopleCommand name(JsonRequest form) {
+    return new PersonCommand.NamePerson(
         form.person("person"), form.text("name"), form.optionalText("address"));
   }
 
-  private static Command.OnPeople invite(JsonRequest form, Framework framework, boolean handsOver) {
+  private static PeopleCommand invite(JsonRequest form, Framework framework, boolean handsOver) {
     String agency = form.text("agency");
-    return new Command.InvitePerson(
+    return new InvitationCommand.InvitePerson(
         form.text("name"),
         form.text("address"),
         form.optionalText("telephone"),
@@ -102,11 +106,11 @@ public final class PeopleCommandParser {
         handsOver);
   }
 
-  private static Command.OnPeople contactDetails(JsonRequest form) {
+  private static PeopleCommand contactDetails(JsonRequest form) {
     Optional<PersonId> by = form.optionalPerson("coveredBy");
     Optional<LocalDate> from = by.isEmpty() ? form.optionalDay("from") : day(form, "from");
     Optional<LocalDate> until = by.isEmpty() ? form.optionalDay("until") : day(form, "until");
-    return new Command.SayHowToReach(
+    return new PersonCommand.SayHowToReach(
         form.person("person"),
         form.optionalText("telephone"),
         by.map(person -> new CoverPeriod(person, from.orElseThrow(), until.orElseThrow())));
@@ -116,9 +120,9 @@ public final class PeopleCommandParser {
     return Optional.of(form.day(name));
   }
 
-  private static Command.OnPeople appoint(JsonRequest form, Framework framework) {
+  private static PeopleCommand appoint(JsonRequest form, Framework framework) {
     String agency = form.text("agency");
-    return new Command.Appoint(
+    return new AppointmentCommand.Appoint(
         form.person("person"),
         agency,
         holding(form, agency),
@@ -136,16 +140,17 @@ public final class PeopleCommandParser {
     };
   }
 
-  private static Command.OnPeople end(JsonRequest form) {
-    return new Command.EndAppointment(
+  private static PeopleCommand end(JsonRequest form) {
+    return new AppointmentCommand.EndAppointment(
         form.text("appointment"),
         form.optionalDay("until"),
         form.oneOf("because", REASONS, Because.OTHER),
         form.optionalNarrative("reason"));
   }
 
-  private static Command.OnPeople withdraw(JsonRequest form) {
+  private static PeopleCommand withdraw(JsonRequest form) {
     Optional<String> reason = form.optionalNarrative("reason");
-    return new Command.WithdrawAppointment(form.sequenceNumber("place"), reason.orElse(""));
+    return new AppointmentCommand.WithdrawAppointment(
+        form.sequenceNumber("place"), reason.orElse(""));
   }
 }

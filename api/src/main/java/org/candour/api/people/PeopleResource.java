@@ -30,8 +30,8 @@ import org.candour.api.view.HashChainCheckResponse;
 import org.candour.api.view.JournalEntryResponse;
 import org.candour.application.Casework;
 import org.candour.application.audittrail.PeopleHistory;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.PeopleCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.people.PeopleView;
 import org.candour.application.store.StoredEntry;
@@ -89,7 +89,7 @@ public class PeopleResource {
       @Context HttpHeaders headers) {
     TenantUser who = callers.tenantUser(partnership);
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
-    Command.OnPeople command =
+    PeopleCommand command =
         PeopleCommandParser.read(form, callers.caller(partnership).framework(), handsOver);
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();

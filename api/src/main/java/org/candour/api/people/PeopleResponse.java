@@ -16,7 +16,7 @@ import org.candour.application.request.ListRows;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.body.appointment.HoldsPost;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AccountRequest;

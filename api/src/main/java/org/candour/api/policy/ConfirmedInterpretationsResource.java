@@ -15,7 +15,7 @@ import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.json.JsonRequest;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyVersionCommand;
 
 /** REST endpoint with which a partnership confirms interpretations of unclear source documents. */
 @Path("partnerships/{partnership}/policy/readings")
@@ -37,7 +37,7 @@ public class ConfirmedInterpretationsResource {
     return PolicyVersionResponse.execute(
         casework.versions(),
         callers.tenantUser(partnership),
-        new Command.ConfirmReading(rule),
+        new PolicyVersionCommand.ConfirmReading(rule),
         new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
 }

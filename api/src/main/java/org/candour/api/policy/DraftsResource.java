@@ -29,8 +29,8 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
-import org.candour.application.command.Command.OnPolicy;
+import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetAsideDraftView;
@@ -53,20 +53,20 @@ public class DraftsResource {
           DraftResponse::of, draft -> Integer.toString(draft.draft().revision()));
 
   /** Parsers for the draft commands other than editing, by {@code do} value. */
-  private static final Map<String, BiFunction<JsonRequest, String, OnPolicy>> ACTS =
+  private static final Map<String, BiFunction<JsonRequest, String, PolicyDraftCommand>> ACTS =
       Map.of(
           "undo", DraftsResource::undo,
-          "set-aside", (form, draft) -> new Command.SetDraftAside(draft),
+          "set-aside", (form, draft) -> new PolicyDraftCommand.SetDraftAside(draft),
           "throw-away",
               (form, draft) ->
-                  new Command.ThrowAwayDrafts(
+                  new PolicyDraftCommand.ThrowAwayDrafts(
                       Map.of(
                           draft,
                           form.optionalSequenceNumber("revision").map(Math::toIntExact).orElse(0))),
-          "take-up", (form, draft) -> new Command.TakeUpDraft(draft),
+          "take-up", (form, draft) -> new PolicyDraftCommand.TakeUpDraft(draft),
           "update",
               (form, draft) ->
-                  new Command.UpdateDraft(
+                  new PolicyDraftCommand.UpdateDraft(
                       draft, form.optionalOneOf("keeps", Map.of("ours", true, "theirs", false))));
 
   @Inject ApiCallerResolver callers;
@@ -108,11 +108,11 @@ public class DraftsResource {
       form.addError("bundled", "cannot be sent with “version” or “template”.", "Send only one.");
     }
     form.validate();
-    OnPolicy begin =
+    PolicyDraftCommand begin =
         template
-            .<OnPolicy>map(Command.BeginWithTemplate::new)
-            .or(() -> bundled.map(Command.BeginWithBundledVersion::new))
-            .orElseGet(() -> new Command.BeginDraft(version, Optional.empty()));
+            .<PolicyDraftCommand>map(PolicyDraftCommand.BeginWithTemplate::new)
+            .or(() -> bundled.map(PolicyDraftCommand.BeginWithBundledVersion::new))
+            .orElseGet(() -> new PolicyDraftCommand.BeginDraft(version, Optional.empty()));
     return RESPONSES.created(
         casework
             .drafts()
@@ -137,13 +137,13 @@ public class DraftsResource {
       @PathParam("draft") String draft, JsonRequest form, @Context HttpHeaders headers) {
     TenantUser who = callers.tenantUser(partnership);
     requireDraft(draft); // a missing draft gives 404 before the body is validated
-    OnPolicy command =
+    PolicyDraftCommand command =
         form.oneOf(
                 "do",
                 ACTS,
                 (rest, id) -> {
                   rest.ignoreUnknownFields();
-                  return new Command.SetDraftAside(id);
+                  return new PolicyDraftCommand.SetDraftAside(id);
                 })
             .apply(form, draft);
     form.validate();
@@ -189,16 +189,16 @@ public class DraftsResource {
     return PolicyVersionResponse.execute(
         casework.versions(),
         callers.tenantUser(partnership),
-        new Command.SendDraft(draft, revision, from, summary),
+        new PolicyVersionCommand.SendDraft(draft, revision, from, summary),
         new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
 
-  private static OnPolicy undo(JsonRequest form, String draft) {
+  private static PolicyDraftCommand undo(JsonRequest form, String draft) {
     int revision = form.number("revision");
     return form.optionalSequenceNumber("upTo")
         .map(upTo -> (int) Math.min(upTo, Integer.MAX_VALUE))
-        .<OnPolicy>map(upTo -> new Command.UndoUpTo(draft, revision, upTo))
-        .orElseGet(() -> new Command.UndoRevision(draft, revision));
+        .<PolicyDraftCommand>map(upTo -> new PolicyDraftCommand.UndoUpTo(draft, revision, upTo))
+        .orElseGet(() -> new PolicyDraftCommand.UndoRevision(draft, revision));
   }
 
   private Response write(String draft, HttpHeaders headers, UnaryOperator<PolicyText> change) {
@@ -213,7 +213,8 @@ public class DraftsResource {
             .drafts()
             .execute(
                 who,
-                new Command.ReviseDraft(draft, seen, policyText.text(), policyText.examples()),
+                new PolicyDraftCommand.ReviseDraft(
+                    draft, seen, policyText.text(), policyText.examples()),
                 new CommandOptionsParser(headers).idempotencyKeyOnly()));
   }
 

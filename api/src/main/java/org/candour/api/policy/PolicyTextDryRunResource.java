@@ -17,7 +17,7 @@ import org.candour.api.frameworks.CaseDryRunResponse;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
 import org.candour.application.casemigration.DryRunService;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -47,8 +47,8 @@ public class PolicyTextDryRunResource {
   @RateLimited(RateLimit.TRIAL)
   public Response begin(byte[] yaml) {
     TenantUser who = callers.tenantUser(partnership);
-    Command.ProposeText proposed =
-        new Command.ProposeText(
+    PolicyVersionCommand.ProposeText proposed =
+        new PolicyVersionCommand.ProposeText(
             DraftsResource.decodeText(yaml), Optional.empty(), LocalDate.EPOCH, "", false);
     return Response.accepted(
             casework

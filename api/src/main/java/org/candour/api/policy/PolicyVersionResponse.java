@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.policy.InheritedChanges;
 import org.candour.application.policy.RevertingVersion;
@@ -89,7 +89,7 @@ public record PolicyVersionResponse(
 
   /** Executes a command on a version and returns its new status or the refusal. */
   static Response execute(
-      VersionService versions, TenantUser who, Command.OnVersion what, CommandOptions terms) {
+      VersionService versions, TenantUser who, PolicyVersionCommand what, CommandOptions terms) {
     return OutcomeResponses.withoutETag(
         versions.execute(who, what, terms), Response.Status.OK, view -> of(view, versions, who));
   }

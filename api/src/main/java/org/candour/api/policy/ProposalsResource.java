@@ -17,7 +17,7 @@ import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.json.JsonRequest;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.policy.VersionView;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -50,8 +50,8 @@ public class ProposalsResource {
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.TRIAL)
   public Response propose(JsonRequest form, @Context HttpHeaders headers) {
-    Command.ProposeText proposed =
-        new Command.ProposeText(
+    PolicyVersionCommand.ProposeText proposed =
+        new PolicyVersionCommand.ProposeText(
             form.longText("text", MAX_DOCUMENT_LENGTH),
             form.optionalLongText("examples", MAX_DOCUMENT_LENGTH),
             form.day("inForceFrom"),
@@ -88,8 +88,8 @@ public class ProposalsResource {
         casework.versions(),
         callers.tenantUser(partnership),
         approve
-            ? new Command.ApproveVersion(number, text)
-            : new Command.ReturnVersion(number, text, reason),
+            ? new PolicyVersionCommand.ApproveVersion(number, text)
+            : new PolicyVersionCommand.ReturnVersion(number, text, reason),
         new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
 

@@ -21,7 +21,7 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.policy.VersionView;
 import org.candour.application.store.policy.ChangedSentence;
 import org.candour.application.store.policy.PolicyText;
@@ -51,7 +51,7 @@ public class VersionsResource {
     return PolicyVersionResponse.execute(
         casework.versions(),
         callers.tenantUser(partnership),
-        new Command.WithdrawVersion(requireVersion(version).version(), reason),
+        new PolicyVersionCommand.WithdrawVersion(requireVersion(version).version(), reason),
         new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
 

@@ -25,8 +25,8 @@ import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.erasure.ErasureScope;
 import org.candour.application.erasure.StoredData;
@@ -117,7 +117,8 @@ public class ErasureResource {
     if (items.isEmpty()) {
       form.addError("items", "is missing or empty.", "Send the id of at least one item.");
     }
-    Command.EraseItems command = new Command.EraseItems(items, form.narrative("reason"));
+    ErasureCommand.EraseItems command =
+        new ErasureCommand.EraseItems(items, form.narrative("reason"));
     form.oneOf("confirm", Map.of("cannot be undone", true), true);
     CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
     form.validate();

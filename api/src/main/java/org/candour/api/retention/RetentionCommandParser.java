@@ -4,35 +4,35 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.json.JsonRequest;
-import org.candour.application.command.Command;
+import org.candour.application.command.RetentionCommand;
 
 /**
  * Parses requests to place or lift a hold or to erase a record. The {@code do} field selects the
  * command.
  */
 public final class RetentionCommandParser {
-  private static final Map<String, Function<JsonRequest, Command.OnRetention>> PARSERS =
+  private static final Map<String, Function<JsonRequest, RetentionCommand>> PARSERS =
       new TreeMap<>(
           Map.of(
-              "place-hold", form -> new Command.PlaceHold(form.narrative("reason")),
-              "lift-hold", form -> new Command.LiftHold(form.narrative("reason")),
+              "place-hold", form -> new RetentionCommand.PlaceHold(form.narrative("reason")),
+              "lift-hold", form -> new RetentionCommand.LiftHold(form.narrative("reason")),
               "erase-record", RetentionCommandParser::erase));
 
   private RetentionCommandParser() {}
 
   /** Parses the command. Validation errors are collected in the form. */
-  public static Command.OnRetention read(JsonRequest form) {
+  public static RetentionCommand read(JsonRequest form) {
     return form.oneOf("do", PARSERS, RetentionCommandParser::placeholder).apply(form);
   }
 
-  private static Command.OnRetention erase(JsonRequest form) {
+  private static RetentionCommand erase(JsonRequest form) {
     form.oneOf("confirm", Map.of("cannot be undone", true), true);
-    return new Command.EraseRecord();
+    return new RetentionCommand.EraseRecord();
   }
 
   /** Returns a placeholder when {@code do} is invalid, so that only that error is reported. */
-  private static Command.OnRetention placeholder(JsonRequest form) {
+  private static RetentionCommand placeholder(JsonRequest form) {
     form.ignoreUnknownFields();
-    return new Command.PlaceHold("");
+    return new RetentionCommand.PlaceHold("");
   }
 }

@@ -19,8 +19,8 @@ import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.RetentionCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.retention.RetainedRecordId;
 import org.candour.http.MaxBodySize;
@@ -127,7 +127,7 @@ public class RetentionResource {
 
   private Response act(RetainedRecordId of, JsonRequest form, HttpHeaders headers) {
     TenantUser who = callers.tenantUser(partnership);
-    Command.OnRetention command = RetentionCommandParser.read(form);
+    RetentionCommand command = RetentionCommandParser.read(form);
     CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
     form.validate();
     return OutcomeResponses.withoutETag(

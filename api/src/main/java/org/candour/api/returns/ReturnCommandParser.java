@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.view.FrameworkAnswerParsers;
-import org.candour.application.command.Command;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.domain.framework.Framework;
 
@@ -17,15 +17,14 @@ public final class ReturnCommandParser {
   /** The return and framework that a request applies to. */
   private record ReturnTarget(ReturnLocator at, Framework framework) {}
 
-  private static final Map<String, BiFunction<JsonRequest, ReturnTarget, Command.OnReturn>>
-      PARSERS =
-          new TreeMap<>(
-              Map.of(
-                  "save-return", ReturnCommandParser::save,
-                  "send-return", ReturnCommandParser::send,
-                  "ask-for-word", ReturnCommandParser::requestApproval,
-                  "hand-back-return", ReturnCommandParser::handBack,
-                  "take-back-return", (form, returnTarget) -> withdraw(returnTarget)));
+  private static final Map<String, BiFunction<JsonRequest, ReturnTarget, ReturnCommand>> PARSERS =
+      new TreeMap<>(
+          Map.of(
+              "save-return", ReturnCommandParser::save,
+              "send-return", ReturnCommandParser::send,
+              "ask-for-word", ReturnCommandParser::requestApproval,
+              "hand-back-return", ReturnCommandParser::handBack,
+              "take-back-return", (form, returnTarget) -> withdraw(returnTarget)));
 
   private ReturnCommandParser() {}
 
@@ -35,23 +34,23 @@ public final class ReturnCommandParser {
   }
 
   /** Parses the command. Validation errors are collected in the form. */
-  static Command.OnReturn read(JsonRequest form, ReturnLocator at, Framework framework) {
+  static ReturnCommand read(JsonRequest form, ReturnLocator at, Framework framework) {
     return form.oneOf("do", PARSERS, ReturnCommandParser::placeholder)
         .apply(form, new ReturnTarget(at, framework));
   }
 
-  private static Command.OnReturn placeholder(JsonRequest form, ReturnTarget returnTarget) {
+  private static ReturnCommand placeholder(JsonRequest form, ReturnTarget returnTarget) {
     form.ignoreUnknownFields();
     return withdraw(returnTarget);
   }
 
-  private static Command.OnReturn withdraw(ReturnTarget returnTarget) {
-    return new Command.TakeBackReturn(
+  private static ReturnCommand withdraw(ReturnTarget returnTarget) {
+    return new ReturnCommand.TakeBackReturn(
         returnTarget.at().review(), returnTarget.at().step(), returnTarget.at().agency());
   }
 
-  private static Command.OnReturn save(JsonRequest form, ReturnTarget returnTarget) {
-    return new Command.SaveReturn(
+  private static ReturnCommand save(JsonRequest form, ReturnTarget returnTarget) {
+    return new ReturnCommand.SaveReturn(
         returnTarget.at().review(),
         returnTarget.at().step(),
         returnTarget.at().agency(),
@@ -59,8 +58,8 @@ public final class ReturnCommandParser {
         revisionsSeen(form));
   }
 
-  private static Command.OnReturn send(JsonRequest form, ReturnTarget returnTarget) {
-    return new Command.SendReturn(
+  private static ReturnCommand send(JsonRequest form, ReturnTarget returnTarget) {
+    return new ReturnCommand.SendReturn(
         returnTarget.at().review(),
         returnTarget.at().step(),
         returnTarget.at().agency(),
@@ -69,8 +68,8 @@ public final class ReturnCommandParser {
         revisionsSeen(form));
   }
 
-  private static Command.OnReturn requestApproval(JsonRequest form, ReturnTarget returnTarget) {
-    return new Command.AskForWord(
+  private static ReturnCommand requestApproval(JsonRequest form, ReturnTarget returnTarget) {
+    return new ReturnCommand.AskForWord(
         returnTarget.at().review(),
         returnTarget.at().step(),
         returnTarget.at().agency(),
@@ -79,8 +78,8 @@ public final class ReturnCommandParser {
         revisionsSeen(form));
   }
 
-  private static Command.OnReturn handBack(JsonRequest form, ReturnTarget returnTarget) {
-    return new Command.HandBackReturn(
+  private static ReturnCommand handBack(JsonRequest form, ReturnTarget returnTarget) {
+    return new ReturnCommand.HandBackReturn(
         returnTarget.at().review(),
         returnTarget.at().step(),
         returnTarget.at().agency(),

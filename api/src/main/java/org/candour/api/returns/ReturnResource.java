@@ -18,9 +18,9 @@ import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
@@ -65,7 +65,7 @@ public class ReturnResource {
   public Response write(JsonRequest form, @Context HttpHeaders headers) {
     TenantUser who = callers.tenantUser(partnership);
     ReturnView before = requireReturn(who);
-    Command.OnReturn command =
+    ReturnCommand command =
         ReturnCommandParser.read(form, before.at(), before.inCase().framework());
     CommandOptions terms = new CommandOptionsParser(headers).parse(form);
     form.validate();

@@ -19,8 +19,8 @@ import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.SamplingCommand;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -61,8 +61,8 @@ public class SamplesResource {
       JsonRequest form,
       @Context HttpHeaders headers,
       @Context UriInfo here) {
-    Command.DrawSample command =
-        new Command.DrawSample(
+    SamplingCommand.DrawSample command =
+        new SamplingCommand.DrawSample(
             new SamplingFrame(form.day("from"), form.day("to"), form.optionalText("concept")),
             form.number("size"),
             form.text("seed"));

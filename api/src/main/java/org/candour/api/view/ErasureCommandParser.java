@@ -3,7 +3,7 @@ package org.candour.api.view;
 import java.util.List;
 import java.util.Map;
 import org.candour.api.json.JsonRequest;
-import org.candour.application.command.Command;
+import org.candour.application.command.ErasureCommand;
 
 /**
  * Parses a request to erase personal data from any journal. Erasure is irreversible, so the request
@@ -13,18 +13,18 @@ public final class ErasureCommandParser {
   private ErasureCommandParser() {}
 
   /** Parses the command. Validation errors are collected in the form. */
-  public static Command.Erase read(JsonRequest form) {
-    List<Command.Erase.Answer> values =
+  public static ErasureCommand.Erase read(JsonRequest form) {
+    List<ErasureCommand.Erase.Answer> values =
         form.objects(
             "values",
             jsonRequest ->
-                new Command.Erase.Answer(
+                new ErasureCommand.Erase.Answer(
                     jsonRequest.sequenceNumber("place"), jsonRequest.text("field")));
     if (values.isEmpty()) {
       form.addError("values", "is missing or empty.", "Name at least one answer to erase.");
     }
     String reason = form.narrative("reason");
     form.oneOf("confirm", Map.of("cannot be undone", true), true);
-    return new Command.Erase(values, reason);
+    return new ErasureCommand.Erase(values, reason);
   }
 }

@@ -11,7 +11,7 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.SampleDrawn;
+import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.time.EventTime;
 
 /**

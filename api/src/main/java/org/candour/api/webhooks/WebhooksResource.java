@@ -17,8 +17,8 @@ import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.WebhookCommand;
 import org.candour.application.webhooks.WebhookService;
 
 /** REST endpoint with which the business unit manages webhooks ({@code /callbacks}). */
@@ -48,8 +48,9 @@ public class WebhooksResource {
       @PathParam("partnership") String partnership,
       JsonRequest form,
       @Context HttpHeaders headers) {
-    Command.TellProgram command =
-        new Command.TellProgram(form.longText("address", MAX_URL_LENGTH), form.texts("kinds"));
+    WebhookCommand.TellProgram command =
+        new WebhookCommand.TellProgram(
+            form.longText("address", MAX_URL_LENGTH), form.texts("kinds"));
     form.validate();
     return execute(partnership, command, headers, Response.Status.CREATED);
   }
@@ -62,7 +63,7 @@ public class WebhooksResource {
       @PathParam("callback") String callback,
       @Context HttpHeaders headers) {
     return execute(
-        partnership, new Command.RenewCallbackSecret(callback), headers, Response.Status.OK);
+        partnership, new WebhookCommand.RenewCallbackSecret(callback), headers, Response.Status.OK);
   }
 
   /** Removes a webhook. */
@@ -73,7 +74,7 @@ public class WebhooksResource {
       @PathParam("callback") String callback,
       @Context HttpHeaders headers) {
     return execute(
-        partnership, new Command.TellProgramNoMore(callback), headers, Response.Status.OK);
+        partnership, new WebhookCommand.TellProgramNoMore(callback), headers, Response.Status.OK);
   }
 
   /** Retries a failed delivery. */
@@ -84,16 +85,14 @@ public class WebhooksResource {
       @PathParam("partnership") String partnership,
       JsonRequest form,
       @Context HttpHeaders headers) {
-    Command.TellProgramAgain command = new Command.TellProgramAgain(form.text("change"));
+    WebhookCommand.TellProgramAgain command =
+        new WebhookCommand.TellProgramAgain(form.text("change"));
     form.validate();
     return execute(partnership, command, headers, Response.Status.OK);
   }
 
   private Response execute(
-      String partnership,
-      Command.OnCallbacks command,
-      HttpHeaders headers,
-      Response.Status status) {
+      String partnership, WebhookCommand command, HttpHeaders headers, Response.Status status) {
     CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
     return OutcomeResponses.withoutETag(
         callbacks.execute(callers.tenantUser(partnership), command, terms),

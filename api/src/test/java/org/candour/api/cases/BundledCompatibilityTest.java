@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.JsonRequest;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.ProgressCommand;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -135,12 +136,12 @@ class BundledCompatibilityTest {
         .answers();
   }
 
-  private static Command.DoStep read(String json, Framework framework) throws IOException {
+  private static ProgressCommand.DoStep read(String json, Framework framework) throws IOException {
     JsonRequest form =
         JsonRequest.of((ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"')));
-    Command.OnCase command = CaseCommandParser.read(form, framework);
+    CaseCommand command = CaseCommandParser.read(form, framework);
     form.validate();
-    return (Command.DoStep) command;
+    return (ProgressCommand.DoStep) command;
   }
 
   private static boolean isRefusedWithout(PathwayQuestion ask) {

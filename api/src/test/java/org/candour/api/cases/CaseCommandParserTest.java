@@ -13,7 +13,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.JsonRequest;
-import org.candour.application.command.Command;
+import org.candour.application.command.ProgressCommand;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.time.AtInstant;
@@ -33,12 +33,13 @@ class CaseCommandParserTest {
   void takes_a_day_or_a_time() throws IOException {
     JsonRequest day = form("{'do': 'plan-day', 'review': 'r1', 'step': 'p', 'on': '2026-04-14'}");
     assertEquals(
-        new Command.PlanDay("r1", "p", new OnDate(LocalDate.parse("2026-04-14"))),
+        new ProgressCommand.PlanDay("r1", "p", new OnDate(LocalDate.parse("2026-04-14"))),
         CaseCommandParser.read(day, any));
     JsonRequest time =
         form("{'do': 'plan-day', 'review': 'r1', 'step': 'p', 'on': '2026-04-14T09:00:00Z'}");
     assertEquals(
-        new Command.PlanDay("r1", "p", new AtInstant(Instant.parse("2026-04-14T09:00:00Z"))),
+        new ProgressCommand.PlanDay(
+            "r1", "p", new AtInstant(Instant.parse("2026-04-14T09:00:00Z"))),
         CaseCommandParser.read(time, any));
   }
 
@@ -54,7 +55,8 @@ class CaseCommandParserTest {
 
   @Test
   void needs_no_version_check_so_that_a_plan_never_conflicts() {
-    Command.PlanDay plan = new Command.PlanDay("r1", "p", new OnDate(LocalDate.of(2026, 4, 14)));
+    ProgressCommand.PlanDay plan =
+        new ProgressCommand.PlanDay("r1", "p", new OnDate(LocalDate.of(2026, 4, 14)));
     assertFalse(plan.requiresVersionCheck());
     assertTrue(CaseCommandParser.names().contains("plan-day"));
   }

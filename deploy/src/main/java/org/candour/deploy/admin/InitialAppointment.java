@@ -3,7 +3,7 @@ package org.candour.deploy.admin;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.journal.AppointmentRowMapper;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.domain.criteria.Value;
@@ -37,8 +37,8 @@ public record InitialAppointment(
   }
 
   /** Returns the command that makes the appointment from the given date. */
-  public Command.Appoint toCommand(LocalDate day) {
-    return new Command.Appoint(
+  public AppointmentCommand.Appoint toCommand(LocalDate day) {
+    return new AppointmentCommand.Appoint(
         person,
         agency,
         AppointmentRowMapper.of(kind, agency, body, holding),

@@ -11,14 +11,16 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.json.WireCodes;
 import org.candour.api.view.FrameworkAnswerParsers;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.ActionReportCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MinutesCommand;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.minutes.MinutesView;
 import org.candour.application.packs.PackTarget;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.JournalEvent.ActionReported.Progress;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.journal.ReviewStepKey;
 
 /**
@@ -61,8 +63,8 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
   }
 
   private void save(TenantUser who, JsonRequest form, String reference) {
-    Command.SaveReturn save =
-        new Command.SaveReturn(
+    ReturnCommand.SaveReturn save =
+        new ReturnCommand.SaveReturn(
             form.text("review"),
             form.text("save"),
             form.text("agency"),
@@ -108,8 +110,8 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
   }
 
   private void report(TenantUser who, JsonRequest form, String reference) {
-    Command.ReportAction report =
-        new Command.ReportAction(
+    ActionReportCommand.ReportAction report =
+        new ActionReportCommand.ReportAction(
             form.text("report"),
             form.oneOf("progress", PROGRESS, Progress.UNDER_WAY),
             form.narrative("text"));
@@ -126,11 +128,14 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
     form.text("minutes");
     Optional<String> part = form.optionalText("part");
     Optional<String> reason = form.optionalNarrative("back");
-    Command.OnMinutes command =
-        part.<Command.OnMinutes>map(
-                id -> new Command.WriteMinutes(id, form.narrative("text"), mark(who, of, id)))
-            .or(() -> reason.map(why -> new Command.AnswerMinutes(sent(who, of), false, why)))
-            .orElseGet(() -> new Command.SendMinutes(Optional.empty()));
+    MinutesCommand command =
+        part.<MinutesCommand>map(
+                id ->
+                    new MinutesCommand.WriteMinutes(id, form.narrative("text"), mark(who, of, id)))
+            .or(
+                () ->
+                    reason.map(why -> new MinutesCommand.AnswerMinutes(sent(who, of), false, why)))
+            .orElseGet(() -> new MinutesCommand.SendMinutes(Optional.empty()));
     form.validate();
     DemoScriptRunner.requireSuccess(
         casework.minutes().execute(who, of.body(), of.meeting(), command, CommandOptions.now()));

@@ -13,9 +13,13 @@ import org.candour.api.json.JsonRequest;
 import org.candour.api.meetings.MeetingCommandParser;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.NewMeetingCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.packs.PackTarget;
@@ -93,7 +97,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   }
 
   private void refer(TenantUser who, JsonRequest form) {
-    Command.Refer referral = CaseCommandParser.referral(form, framework);
+    ReferralCommand.Refer referral = CaseCommandParser.referral(form, framework);
     CommandOptions terms = CommandOptionsParser.of(form);
     form.validate();
     CaseView view = requireSuccess(casework.cases().refer(who, referral, terms));
@@ -101,14 +105,14 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   }
 
   private void onCase(TenantUser who, JsonRequest form) {
-    Command.OnCase command = CaseCommandParser.read(form, framework);
+    CaseCommand command = CaseCommandParser.read(form, framework);
     CommandOptions terms = CommandOptionsParser.of(form);
     form.validate();
     requireSuccess(casework.cases().execute(who, reference(), command, terms));
   }
 
   private void onAccess(TenantUser who, JsonRequest form) {
-    Command.OnAccess command = AccessCommandParser.read(form);
+    AccessCommand command = AccessCommandParser.read(form);
     CommandOptions terms = CommandOptionsParser.of(form);
     form.validate();
     requireSuccess(casework.access().execute(who, reference(), command, terms));
@@ -118,7 +122,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     String body = take(line, "call");
     String as = take(line, "as");
     JsonRequest form = JsonRequest.of(line);
-    Command.CallMeeting calls = MeetingCommandParser.call(form, body);
+    NewMeetingCommand.CallMeeting calls = MeetingCommandParser.call(form, body);
     CommandOptions terms = CommandOptionsParser.of(form);
     form.validate();
     MeetingView view =
@@ -128,7 +132,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   }
 
   private void atMeeting(TenantUser who, String as, JsonRequest form) {
-    Command.OnMeeting command = MeetingCommandParser.read(form, framework);
+    MeetingCommand command = MeetingCommandParser.read(form, framework);
     CommandOptions terms = CommandOptionsParser.of(form);
     form.validate();
     PackTarget.OfMeeting of = meeting(as);

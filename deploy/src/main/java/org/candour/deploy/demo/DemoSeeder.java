@@ -13,9 +13,11 @@ import java.util.Set;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.InvitationCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.people.PeopleView;
 import org.candour.config.calendar.BankHolidays;
@@ -104,12 +106,12 @@ public class DemoSeeder {
         (person, name) ->
             execute(
                 by,
-                new Command.NamePerson(
+                new PersonCommand.NamePerson(
                     person, name, Optional.of(person.value() + "@example.org"))));
     String agency = manager.agency();
     execute(
         by,
-        new Command.InvitePerson(
+        new InvitationCommand.InvitePerson(
             "Nora Blake",
             "nora.blake@example.org",
             Optional.of("01632 960 001"),
@@ -134,7 +136,7 @@ public class DemoSeeder {
       if (!first.contains(holder)) {
         TenantUser by = new TenantUser(partnership, another(first, holder));
         if (known.add(holder.person())) {
-          execute(by, new Command.NamePerson(holder.person(), holder.name()));
+          execute(by, new PersonCommand.NamePerson(holder.person(), holder.name()));
         }
         execute(by, holder.toCommand(framework.inForceFrom()));
       }
@@ -149,7 +151,7 @@ public class DemoSeeder {
         .orElseThrow(() -> new IllegalStateException(holder.name() + " cannot appoint themself"));
   }
 
-  private void execute(TenantUser by, Command.OnPeople command) {
+  private void execute(TenantUser by, PeopleCommand command) {
     Outcome<PeopleView> outcome = casework.people().execute(by, command, CommandOptions.now());
     if (outcome instanceof Outcome.Refused<PeopleView> refused) {
       throw new IllegalStateException(

@@ -25,9 +25,10 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.candour.application.audittrail.TreeHeadSigner;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.RetentionCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FileView;
@@ -85,7 +86,7 @@ class MovedPartnershipTest {
         .execute(
             UNIT,
             new RetainedRecordId.Case(reference),
-            new Command.PlaceHold("A claim."),
+            new RetentionCommand.PlaceHold("A claim."),
             CommandOptions.now());
     SigningKey key = SigningKey.generate();
     headsKey = Files.writeString(file.resolveSibling("heads.pem"), key.pem());
@@ -125,7 +126,7 @@ class MovedPartnershipTest {
             .cases()
             .refer(
                 UNIT,
-                new Command.Refer(
+                new ReferralCommand.Refer(
                     "rapid-review",
                     "county-council",
                     Map.of(

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlLayout;
@@ -42,7 +42,7 @@ class NewRulesTest {
         own, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
   }
 
-  private static Command.ReviseDraft quorum(DraftView seen, String at, String says) {
+  private static PolicyDraftCommand.ReviseDraft quorum(DraftView seen, String at, String says) {
     Map<String, String> quorum =
         Map.of(
             "rule",
@@ -57,7 +57,7 @@ class NewRulesTest {
             "1",
             "online",
             "counts");
-    return new Command.ReviseDraft(
+    return new PolicyDraftCommand.ReviseDraft(
         seen.draft().id(),
         seen.draft().revision(),
         new YamlEdit.Put(at, quorum).applyTo(seen.policy().text()),
@@ -71,19 +71,21 @@ class NewRulesTest {
   @Test
   void also_where_their_forms_were_open_at_once_or_a_version_was_published_meanwhile() {
     PolicyEditingFixture office = office();
-    DraftView seen = office.begun(new Command.BeginDraft(Optional.empty(), Optional.empty()));
+    DraftView seen =
+        office.begun(new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()));
     office.draft(ANN, quorum(seen, PANEL, "One must be there."));
     DraftView both = office.draft(BEN, quorum(seen, BOARD, "One must be there."));
     assertEquals(Optional.of("ST-A-10"), number(both, PANEL));
     assertEquals(Optional.of("ST-A-11"), number(both, BOARD));
 
-    DraftView other = office.begun(new Command.BeginDraft(Optional.empty(), Optional.empty()));
+    DraftView other =
+        office.begun(new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()));
     DraftView urgent =
         office.draft(ANN, quorum(other, "bodies.audit-and-monitoring.quorum", "One is enough."));
     office.approved(urgent, LocalDate.of(2026, 12, 22));
-    office.draft(ANN, new Command.TakeUpDraft(seen.draft().id()));
+    office.draft(ANN, new PolicyDraftCommand.TakeUpDraft(seen.draft().id()));
     DraftView updated =
-        office.draft(ANN, new Command.UpdateDraft(seen.draft().id(), Optional.empty()));
+        office.draft(ANN, new PolicyDraftCommand.UpdateDraft(seen.draft().id(), Optional.empty()));
     assertFalse(updated.newer());
     assertEquals(Optional.of("ST-A-10"), number(updated, "bodies.audit-and-monitoring.quorum"));
     assertEquals(Optional.of("ST-A-12"), number(updated, PANEL));

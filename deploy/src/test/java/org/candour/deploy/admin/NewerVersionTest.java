@@ -10,9 +10,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.admin.TenantProvisioner;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyUpdateService.Offer;
 import org.candour.application.policy.VersionView;
@@ -126,7 +126,9 @@ class NewerVersionTest {
         .casework()
         .drafts()
         .execute(
-            office.who(person), new Command.BeginWithBundledVersion(version), CommandOptions.now());
+            office.who(person),
+            new PolicyDraftCommand.BeginWithBundledVersion(version),
+            CommandOptions.now());
   }
 
   private static List<StoredFramework> published(PolicyEditingFixture office) {

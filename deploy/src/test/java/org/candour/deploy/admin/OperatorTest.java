@@ -27,9 +27,9 @@ import org.candour.application.admin.ServiceOperators;
 import org.candour.application.admin.TenantAdminService;
 import org.candour.application.admin.TenantSummary;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.crypto.IssuedInvitationLink;
 import org.candour.application.meetings.RecurringDutyProjector;
@@ -140,7 +140,7 @@ class OperatorTest {
         .cases()
         .refer(
             who,
-            new Command.Refer(
+            new ReferralCommand.Refer(
                 "rapid-review",
                 "council",
                 Map.of("abuse", new Value.Choice("suspected"), "died", new Value.YesNo(true)),

@@ -13,15 +13,17 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.audittrail.PeopleHistory;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.RevertingVersion;
 import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
 import org.candour.application.store.policy.DraftRow;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PersonId;
 import org.junit.jupiter.api.AfterAll;
@@ -58,11 +60,13 @@ class PolicyApprovalTest {
     assertEquals(Status.WAITS, waits.stands());
     assertEquals(Optional.empty(), office.versions().noApproverAdvice(office.who(ANN), waits));
 
-    Command.ApproveVersion approve = new Command.ApproveVersion(waits.version(), waits.sha256());
+    PolicyVersionCommand.ApproveVersion approve =
+        new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256());
     String self = refused(office.version(ANN, approve));
     assertTrue(self.contains("somebody else approves it"), self);
     String other =
-        refused(office.version(BEN, new Command.ApproveVersion(waits.version(), "00ff")));
+        refused(
+            office.version(BEN, new PolicyVersionCommand.ApproveVersion(waits.version(), "00ff")));
     assertTrue(other.contains("not the text that was sent"), other);
 
     assertEquals(Status.SCHEDULED, done(office.version(BEN, approve)).stands());
@@ -84,7 +88,9 @@ class PolicyApprovalTest {
     String today = refused(office.sent(draft, LocalDate.of(2026, 12, 21)));
     assertTrue(today.contains("tomorrow at the earliest"), today);
     VersionView first = done(office.sent(draft, LocalDate.of(2027, 2, 1)));
-    done(office.version(BEN, new Command.ApproveVersion(first.version(), first.sha256())));
+    done(
+        office.version(
+            BEN, new PolicyVersionCommand.ApproveVersion(first.version(), first.sha256())));
 
     DraftView second = office.renamed();
     String taken = refused(office.sent(second, LocalDate.of(2027, 2, 1)));
@@ -92,14 +98,16 @@ class PolicyApprovalTest {
     String lacks = refused(office.sent(second, LocalDate.of(2027, 3, 1)));
     assertTrue(lacks.contains("does not have its changes"), lacks);
 
-    Command.WithdrawVersion withdraw = new Command.WithdrawVersion(first.version(), "Too soon.");
+    PolicyVersionCommand.WithdrawVersion withdraw =
+        new PolicyVersionCommand.WithdrawVersion(first.version(), "Too soon.");
     assertEquals(Status.WITHDRAWN, done(office.version(BEN, withdraw)).stands());
     assertEquals(first.version() - 1, office.later(60).inForce(), "it never takes effect");
     VersionView next = done(office.sent(second, LocalDate.of(2027, 2, 1)));
     assertEquals(first.version() + 1, next.version(), "a number is not given twice");
 
-    Command.ReturnVersion back =
-        new Command.ReturnVersion(next.version(), next.sha256(), "The name is too long.");
+    PolicyVersionCommand.ReturnVersion back =
+        new PolicyVersionCommand.ReturnVersion(
+            next.version(), next.sha256(), "The name is too long.");
     assertEquals(Status.RETURNED, done(office.version(BEN, back)).stands());
     DraftView open = office.casework().drafts().open(office.who(ANN)).orElseThrow();
     assertEquals(DraftRow.State.OPEN, open.draft().state());
@@ -109,11 +117,12 @@ class PolicyApprovalTest {
             .map(entry -> entry.what().answers().get("reason").open().words())
             .toList());
 
-    DraftView urgent = office.begun(new Command.BeginDraft(Optional.empty(), Optional.empty()));
+    DraftView urgent =
+        office.begun(new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()));
     DraftView changed =
         office.draft(
             ANN,
-            new Command.ReviseDraft(
+            new PolicyDraftCommand.ReviseDraft(
                 urgent.draft().id(),
                 urgent.draft().revision(),
                 urgent
@@ -123,19 +132,21 @@ class PolicyApprovalTest {
                 urgent.policy().examples()));
     VersionView quick = done(office.sent(changed, LocalDate.of(2027, 1, 4)));
     assertEquals(next.version(), quick.version(), "what was returned leaves its number");
-    done(office.version(BEN, new Command.ApproveVersion(quick.version(), quick.sha256())));
+    done(
+        office.version(
+            BEN, new PolicyVersionCommand.ApproveVersion(quick.version(), quick.sha256())));
     assertEquals(2, office.version(quick.version()).answers().size(), "returned, then approved");
 
-    office.draft(ANN, new Command.TakeUpDraft(open.draft().id()));
+    office.draft(ANN, new PolicyDraftCommand.TakeUpDraft(open.draft().id()));
     DraftView updated =
-        office.draft(ANN, new Command.UpdateDraft(open.draft().id(), Optional.empty()));
+        office.draft(ANN, new PolicyDraftCommand.UpdateDraft(open.draft().id(), Optional.empty()));
     assertFalse(updated.newer(), "what the service wrote itself is no clash");
   }
 
   @Test
   void with_a_flag_if_the_approver_has_the_same_name_as_an_author() {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "hartshire");
-    Command.NamePerson same = new Command.NamePerson(CAT, "Ann Carter");
+    PersonCommand.NamePerson same = new PersonCommand.NamePerson(CAT, "Ann Carter");
     done(office.casework().people().execute(office.who(ANN), same, CommandOptions.now()));
     VersionView waits = done(office.sent(office.renamed(), TOMORROW));
     List<String> before =
@@ -143,7 +154,9 @@ class PolicyApprovalTest {
     assertTrue(before.get(0).startsWith("Somebody of the same name wrote in it"), before::toString);
     assertEquals(
         List.of(), office.versions().find(office.who(BEN), waits.version()).orElseThrow().noted());
-    done(office.version(CAT, new Command.ApproveVersion(waits.version(), waits.sha256())));
+    done(
+        office.version(
+            CAT, new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256())));
     assertEquals(before, office.version(waits.version()).noted(), "for whoever looks later");
   }
 
@@ -167,7 +180,7 @@ class PolicyApprovalTest {
     DraftView broken =
         office.draft(
             ANN,
-            new Command.ReviseDraft(
+            new PolicyDraftCommand.ReviseDraft(
                 draft.draft().id(),
                 draft.draft().revision(),
                 draft.policy().text().replaceFirst("who: [a-z-]+", "who: nobody-known"),
@@ -183,7 +196,7 @@ class PolicyApprovalTest {
     List<TemplateView> templates = office.casework().templates().all(office.who(ANN));
     assertEquals(InstallationFixture.TEXTS.templates().size(), templates.size());
     TemplateView first = templates.get(0);
-    DraftView begun = office.begun(new Command.BeginWithTemplate(first.id()));
+    DraftView begun = office.begun(new PolicyDraftCommand.BeginWithTemplate(first.id()));
     assertEquals(first.policy(), begun.policy());
     assertEquals(List.of(), office.casework().versions().between(first.policy(), begun.policy()));
     assertFalse(
@@ -198,7 +211,9 @@ class PolicyApprovalTest {
         PolicyEditingFixture.open(own, "kent", "county-council", "partnership-manager");
     DraftView big = office.renamed();
     VersionView later = done(office.sent(big, LocalDate.of(2027, 3, 1)));
-    done(office.version(BEN, new Command.ApproveVersion(later.version(), later.sha256())));
+    done(
+        office.version(
+            BEN, new PolicyVersionCommand.ApproveVersion(later.version(), later.sha256())));
     assertEquals(List.of(), office.casework().versions().revertingVersions(office.who(ANN), later));
 
     DraftView urgent = office.renamed();
@@ -209,7 +224,7 @@ class PolicyApprovalTest {
     urgent =
         office.draft(
             ANN,
-            new Command.ReviseDraft(
+            new PolicyDraftCommand.ReviseDraft(
                 urgent.draft().id(),
                 urgent.draft().revision(),
                 urgent.policy().text().replaceFirst("(?s)(\nagencies:.*?name: )New", "$1Newest"),
@@ -239,16 +254,17 @@ class PolicyApprovalTest {
             .filter(rule -> rule.assumed().isPresent())
             .findFirst()
             .orElseThrow();
-    done(office.version(ANN, new Command.ConfirmReading(read.id().value())));
-    done(office.version(BEN, new Command.ConfirmReading(read.id().value())));
+    done(office.version(ANN, new PolicyVersionCommand.ConfirmReading(read.id().value())));
+    done(office.version(BEN, new PolicyVersionCommand.ConfirmReading(read.id().value())));
     PeopleHistory history = office.casework().record().ofPartnership(office.who(ANN)).orElseThrow();
     List<String> by =
         history.entries().stream()
-            .filter(entry -> entry.what() instanceof JournalEvent.ReadingConfirmed)
+            .filter(entry -> entry.what() instanceof PolicyEvent.ReadingConfirmed)
             .map(entry -> entry.stamp().by().person().value())
             .toList();
     assertEquals(List.of("ann"), by);
-    String none = refused(office.version(ANN, new Command.ConfirmReading("no-such-rule")));
+    String none =
+        refused(office.version(ANN, new PolicyVersionCommand.ConfirmReading("no-such-rule")));
     assertTrue(none.contains("no such reading"), none);
   }
 }

@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.admin.TenantProvisioner;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.policy.DraftView;
@@ -106,11 +107,11 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
     return new TenantUser(p, person);
   }
 
-  DraftView draft(PersonId person, Command.OnPolicy command) {
+  DraftView draft(PersonId person, PolicyDraftCommand command) {
     return done(casework().drafts().execute(who(person), command, CommandOptions.now()));
   }
 
-  Outcome<VersionView> version(PersonId person, Command.OnVersion command) {
+  Outcome<VersionView> version(PersonId person, PolicyVersionCommand command) {
     return versions().execute(who(person), command, CommandOptions.now());
   }
 
@@ -123,23 +124,23 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
   }
 
   /** Ann starts a draft and sets any other aside. */
-  DraftView begun(Command.OnPolicy begin) {
+  DraftView begun(PolicyDraftCommand begin) {
     casework()
         .drafts()
         .open(who(ANN))
-        .ifPresent(open -> draft(ANN, new Command.SetDraftAside(open.draft().id())));
+        .ifPresent(open -> draft(ANN, new PolicyDraftCommand.SetDraftAside(open.draft().id())));
     return draft(ANN, begin);
   }
 
   DraftView begun(int version) {
-    return begun(new Command.BeginDraft(Optional.of(version), Optional.empty()));
+    return begun(new PolicyDraftCommand.BeginDraft(Optional.of(version), Optional.empty()));
   }
 
   /** Replaces text in the draft as this person and returns the result. */
   DraftView changed(PersonId person, DraftView draft, String original, String replacement) {
     return draft(
         person,
-        new Command.ReviseDraft(
+        new PolicyDraftCommand.ReviseDraft(
             draft.draft().id(),
             draft.draft().revision(),
             draft.policy().text().replaceFirst(original, replacement),
@@ -150,7 +151,7 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
   DraftView renamed() {
     return changed(
         ANN,
-        begun(new Command.BeginDraft(Optional.empty(), Optional.empty())),
+        begun(new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty())),
         FIRST_NAME,
         "$1New $2");
   }
@@ -158,18 +159,21 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
   Outcome<VersionView> sent(DraftView draft, LocalDate from) {
     return version(
         ANN,
-        new Command.SendDraft(draft.draft().id(), draft.draft().revision(), from, "A new name."));
+        new PolicyVersionCommand.SendDraft(
+            draft.draft().id(), draft.draft().revision(), from, "A new name."));
   }
 
   /** Ann submits the draft and Ben approves it. */
   VersionView approved(DraftView draft, LocalDate from) {
     VersionView waits = done(sent(draft, from));
-    return done(version(BEN, new Command.ApproveVersion(waits.version(), waits.sha256())));
+    return done(
+        version(BEN, new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256())));
   }
 
   /** Ann withdraws the version. */
   VersionView withdrawn(VersionView version) {
-    return done(version(ANN, new Command.WithdrawVersion(version.version(), "Too soon.")));
+    return done(
+        version(ANN, new PolicyVersionCommand.WithdrawVersion(version.version(), "Too soon.")));
   }
 
   static <T> T done(Outcome<T> outcome) {

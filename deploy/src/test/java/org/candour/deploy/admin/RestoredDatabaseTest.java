@@ -34,9 +34,13 @@ import org.candour.application.admin.TenantProvisioner;
 import org.candour.application.audittrail.RestoreRecovery;
 import org.candour.application.audittrail.TreeHeadSigner;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.RetentionCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FileView;
@@ -112,7 +116,10 @@ class RestoredDatabaseTest {
         from.at(NIGHT)
             .retention()
             .execute(
-                KEEPER, ofDudley(NIGHT), new Command.PlaceHold("A claim."), CommandOptions.now()));
+                KEEPER,
+                ofDudley(NIGHT),
+                new RetentionCommand.PlaceHold("A claim."),
+                CommandOptions.now()));
     signHeads(from, NIGHT);
     backup = from.home().folder().resolve("monday");
     keys = from.home().folder().resolve("monday-keys");
@@ -122,7 +129,8 @@ class RestoredDatabaseTest {
     done(
         from.at(DAY)
             .retention()
-            .execute(KEEPER, pastItsTime, new Command.EraseRecord(), CommandOptions.now()));
+            .execute(
+                KEEPER, pastItsTime, new RetentionCommand.EraseRecord(), CommandOptions.now()));
     signHeads(from, DAY);
     lost = refer(from, DAY);
     signHeads(from, DAY);
@@ -157,7 +165,7 @@ class RestoredDatabaseTest {
             .cases()
             .refer(
                 UNIT,
-                new Command.Refer(
+                new ReferralCommand.Refer(
                     "rapid-review",
                     "county-council",
                     Map.of(
@@ -191,7 +199,7 @@ class RestoredDatabaseTest {
                 InitialAppointment.ofPost(
                     KEEPER.person(), "Angela", "dudley-council", "business-manager")));
     RetainedRecordId retainedRecordId = ofDudley(SPRING);
-    Command.OnCase mistake = new Command.SetAside(Optional.empty(), "Sent twice.");
+    CaseCommand mistake = new ReviewCommand.SetAside(Optional.empty(), "Sent twice.");
     done(
         from.at(SPRING)
             .cases()
@@ -201,8 +209,8 @@ class RestoredDatabaseTest {
 
   /** Creates the case as a report, so that it is recorded even if incomplete. */
   private static RetainedRecordId ofDudley(Instant now) {
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "child-rapid-review",
             "dudley-council",
             Map.of("child-name", new Value.Text(NAME)),
@@ -245,10 +253,10 @@ class RestoredDatabaseTest {
 
   private static void erase(String reference) {
     CaseView view = from.at(DAY).cases().view(UNIT, reference).orElseThrow();
-    List<Command.Erase.Answer> names =
+    List<ErasureCommand.Erase.Answer> names =
         view.history().stream()
             .filter(e -> e.what().answers().containsKey("child-name"))
-            .map(e -> new Command.Erase.Answer(e.place(), "child-name"))
+            .map(e -> new ErasureCommand.Erase.Answer(e.place(), "child-name"))
             .toList();
     done(
         from.at(DAY)
@@ -256,7 +264,7 @@ class RestoredDatabaseTest {
             .execute(
                 UNIT,
                 reference,
-                new Command.Erase(names, "The family asked for it."),
+                new ErasureCommand.Erase(names, "The family asked for it."),
                 CommandOptions.now().withVersionTag(view.tag())));
   }
 

@@ -21,9 +21,11 @@ import org.candour.application.Casework;
 import org.candour.application.admin.sandbox.SandboxService;
 import org.candour.application.admin.sandbox.SandboxState;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.RetentionCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.people.InitialAppointmentService;
@@ -143,7 +145,7 @@ class SandboxTest {
             .cases()
             .refer(
                 who,
-                new Command.Refer(
+                new ReferralCommand.Refer(
                     "rapid-review",
                     "county-council",
                     Map.of("panel-notified", new Value.YesNo(true)),
@@ -192,7 +194,7 @@ class SandboxTest {
         Optional.of(second), sandboxing().of(new PartnershipId("dudley")).map(SandboxRow::sandbox));
   }
 
-  private static DraftView draft(Caller caller, Command.OnPolicy command) {
+  private static DraftView draft(Caller caller, PolicyDraftCommand command) {
     Outcome<DraftView> saved =
         own.at(NOW).drafts().execute(caller.who(), command, CommandOptions.now());
     assertInstanceOf(Outcome.Done.class, saved, saved::toString);
@@ -202,14 +204,15 @@ class SandboxTest {
   private static DraftView written(Caller caller, DraftView draft, String text) {
     return draft(
         caller,
-        new Command.ReviseDraft(
+        new PolicyDraftCommand.ReviseDraft(
             draft.draft().id(), draft.draft().revision(), text, draft.policy().examples()));
   }
 
   @Test
   void uses_the_last_saved_draft_and_never_an_invalid_one() {
     Caller hannah = hannah("stockport");
-    DraftView begun = draft(hannah, new Command.BeginDraft(Optional.empty(), Optional.empty()));
+    DraftView begun =
+        draft(hannah, new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()));
     String text = begun.policy().text();
     String named = text.replaceFirst("(?m)^name: .*$", "name: Tried in a sandbox");
     DraftView saved = written(hannah, begun, named);
@@ -273,8 +276,8 @@ class SandboxTest {
   private static PartnershipId withCaseAbout(String name) {
     PartnershipId sandbox = done(sandboxing().begin(hannah("kent")));
     TenantUser manager = new TenantUser(sandbox, new PersonId("partnership-manager"));
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid-review",
             "county-council",
             Map.of("panel-notified", new Value.YesNo(true)),
@@ -304,7 +307,7 @@ class SandboxTest {
         .execute(
             manager,
             new RetainedRecordId.Case(reference),
-            new Command.PlaceHold("Practice."),
+            new RetentionCommand.PlaceHold("Practice."),
             CommandOptions.now());
     return sandbox;
   }

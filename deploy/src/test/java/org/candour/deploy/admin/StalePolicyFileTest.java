@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyImportResult;
 import org.candour.application.policy.VersionView;
@@ -114,8 +114,9 @@ class StalePolicyFileTest {
             policyText -> Optional.of(new PolicyText(text, policyText.examples())));
   }
 
-  private static Command.ProposeText proposed(String text, boolean undoes) {
-    return new Command.ProposeText(text, Optional.empty(), FEBRUARY, "Another name.", undoes);
+  private static PolicyVersionCommand.ProposeText proposed(String text, boolean undoes) {
+    return new PolicyVersionCommand.ProposeText(
+        text, Optional.empty(), FEBRUARY, "Another name.", undoes);
   }
 
   @Test
@@ -123,8 +124,8 @@ class StalePolicyFileTest {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "midfile");
     String file = office.begun(office.inForce()).policy().text();
     String old = InstallationFixture.TEXTS.framework(ByteString.utf8(file)).changes();
-    Command.ProposeText proposed =
-        new Command.ProposeText(
+    PolicyVersionCommand.ProposeText proposed =
+        new PolicyVersionCommand.ProposeText(
             file.replace(SCHOOLS, "All schools"), Optional.empty(), FEBRUARY, old, false);
     String sent = done(office.version(ANN, proposed)).policy().orElseThrow().text();
     String says = InstallationFixture.TEXTS.framework(ByteString.utf8(sent)).changes();
@@ -168,7 +169,9 @@ class StalePolicyFileTest {
         Optional.of(open.draft()),
         later.casework().drafts().open(later.who(ANN)).map(DraftView::draft));
     done(
-        later.version(BEN, new Command.ReturnVersion(waits.version(), waits.sha256(), "Not now.")));
+        later.version(
+            BEN,
+            new PolicyVersionCommand.ReturnVersion(waits.version(), waits.sha256(), "Not now.")));
 
     VersionView back = done(later.version(ANN, proposed(file, true)));
     assertTrue(back.policy().orElseThrow().text().contains(SCHOOLS), "as somebody meant it");

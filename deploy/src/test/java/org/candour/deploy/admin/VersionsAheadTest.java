@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.mail.MailOutbox;
 import org.candour.application.mail.RenderedMail;
 import org.candour.application.policy.DraftView;
@@ -107,7 +108,8 @@ class VersionsAheadTest {
     assertEquals(office.inForce(), still.basedOn());
     assertEquals(2, differs(office, still).size(), "both come with it now");
     assertTrue(office.versions().inheritedChanges(office.who(BEN), still).isPresent());
-    Command.ApproveVersion approve = new Command.ApproveVersion(still.version(), still.sha256());
+    PolicyVersionCommand.ApproveVersion approve =
+        new PolicyVersionCommand.ApproveVersion(still.version(), still.sha256());
     assertEquals(Status.SCHEDULED, done(office.version(BEN, approve)).stands());
   }
 
@@ -151,7 +153,7 @@ class VersionsAheadTest {
     DraftView again = office.begun(hospitals.version());
     assertTrue(again.keepsWithdrawn());
     DraftView without =
-        office.draft(ANN, new Command.UpdateDraft(again.draft().id(), Optional.empty()));
+        office.draft(ANN, new PolicyDraftCommand.UpdateDraft(again.draft().id(), Optional.empty()));
     assertFalse(without.keepsWithdrawn());
     List<String> is = now(office.versions().changes(office.who(ANN), without));
     assertEquals(1, is.size(), is::toString);
@@ -183,8 +185,9 @@ class VersionsAheadTest {
     DraftView draft = office.changed(ANN, office.begun(first), FIRST_NAME, "$1New $2");
     String lacks = refused(office.sent(draft, between));
     assertTrue(lacks.contains("version " + february.version() + " holds"), lacks);
-    Command.UpdateDraftTo update =
-        new Command.UpdateDraftTo(draft.draft().id(), Optional.empty(), february.version());
+    PolicyDraftCommand.UpdateDraftTo update =
+        new PolicyDraftCommand.UpdateDraftTo(
+            draft.draft().id(), Optional.empty(), february.version());
     DraftView next = office.draft(ANN, update);
     assertEquals(february.version(), next.base());
     assertEquals(Optional.of(march.version()), next.following());
@@ -202,7 +205,9 @@ class VersionsAheadTest {
     assertTrue(self.contains("You wrote in this version"), self);
     done(
         office.version(
-            CAT, new Command.ReturnVersion(first.version(), first.sha256(), "Not like this.")));
+            CAT,
+            new PolicyVersionCommand.ReturnVersion(
+                first.version(), first.sha256(), "Not like this.")));
 
     VersionView second = done(office.sent(office.renamed(), FEBRUARY));
     assertEquals(first.version(), second.version());
@@ -257,7 +262,7 @@ class VersionsAheadTest {
     assertTrue(kept.get("ben").contains("takes effect on 1 March 2027"), kept::toString);
   }
 
-  private static Command.ApproveVersion approval(VersionView version) {
-    return new Command.ApproveVersion(version.version(), version.sha256());
+  private static PolicyVersionCommand.ApproveVersion approval(VersionView version) {
+    return new PolicyVersionCommand.ApproveVersion(version.version(), version.sha256());
   }
 }

@@ -18,15 +18,17 @@ import org.candour.application.audittrail.CaseExportService;
 import org.candour.application.audittrail.TreeHeadSigner;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.PaperView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ListRows;
 import org.candour.application.store.ReadKind;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.CloseableStore;
@@ -129,14 +131,14 @@ class AuditTrailIT {
           Optional<CaseExportService.Download> proof =
               exports.ofDecision(who, row.reference(), entry.place());
           boolean decides =
-              entry.what() instanceof JournalEvent.DecisionMade
-                  || entry.what() instanceof JournalEvent.DisagreementSettled;
+              entry.what() instanceof DecisionEvent.DecisionMade
+                  || entry.what() instanceof DecisionEvent.DisagreementSettled;
           assertEquals(decides, proof.isPresent(), row.reference() + " " + entry.place());
           if (decides) {
             decisions++;
             assertEquals(List.of(), ground.check(proof.get(), who.partnership()).faults());
           }
-          if (entry.what() instanceof JournalEvent.DecisionMade made
+          if (entry.what() instanceof DecisionEvent.DecisionMade made
               && made.sitting().isPresent()) {
             byBodies++;
             String found = String.join("\n", ground.check(proof.get(), who.partnership()).found());
@@ -174,8 +176,8 @@ class AuditTrailIT {
     TenantUser team = new TenantUser(partnership, new PersonId("ben-yardley"));
     TenantUser other = new TenantUser(partnership, new PersonId("chloe-benson"));
     Value text = new Value.Text("Told in confidence.");
-    Command.Refer form =
-        new Command.Refer(
+    ReferralCommand.Refer form =
+        new ReferralCommand.Refer(
             "case-referral",
             "police-service",
             Map.of("scr-likely", new Value.YesNo(false)),
@@ -191,8 +193,8 @@ class AuditTrailIT {
     String reference =
         DemoStoreFixture.done(casework.cases().refer(team, form, CommandOptions.now())).reference();
     assertTrue(exports.ofCase(other, reference).isEmpty(), "it does not concern their agency");
-    Command.OnCase named =
-        new Command.NameAgencies("review-1", Set.of("safeguarding-children-unit"));
+    CaseCommand named =
+        new AgencyCommand.NameAgencies("review-1", Set.of("safeguarding-children-unit"));
     DemoStoreFixture.done(casework.cases().execute(team, reference, named, CommandOptions.now()));
     CaseView seen = casework.cases().view(other, reference).orElseThrow();
     Set<Long> partly = seen.partly();

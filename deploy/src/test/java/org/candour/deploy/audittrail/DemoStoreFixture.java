@@ -23,9 +23,9 @@ import org.candour.application.Casework;
 import org.candour.application.audittrail.CaseExportService;
 import org.candour.application.audittrail.TreeHeadSigner;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.config.published.YamlPolicyTexts;
@@ -127,7 +127,7 @@ record DemoStoreFixture(
             .cases()
             .refer(
                 who,
-                new Command.Refer(
+                new ReferralCommand.Refer(
                     "child-rapid-review",
                     "mkcc",
                     Map.of(

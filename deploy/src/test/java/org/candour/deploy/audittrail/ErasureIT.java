@@ -17,17 +17,21 @@ import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.audittrail.CaseExportService;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CorrectionCommand;
+import org.candour.application.command.DutyCommand;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.PersonNamed;
+import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -61,8 +65,8 @@ class ErasureIT {
   }
 
   /** Returns the location of every answer in the case that contains the name. */
-  private static List<Command.Erase.Answer> named(CaseView view, String name) {
-    List<Command.Erase.Answer> answers = new ArrayList<>();
+  private static List<ErasureCommand.Erase.Answer> named(CaseView view, String name) {
+    List<ErasureCommand.Erase.Answer> answers = new ArrayList<>();
     view.history()
         .forEach(
             e ->
@@ -71,7 +75,7 @@ class ErasureIT {
                     .forEach(
                         (field, value) -> {
                           if (value.words().contains(name)) {
-                            answers.add(new Command.Erase.Answer(e.place(), field));
+                            answers.add(new ErasureCommand.Erase.Answer(e.place(), field));
                           }
                         }));
     return answers;
@@ -88,10 +92,11 @@ class ErasureIT {
                 .execute(
                     TEAM,
                     reference,
-                    new Command.Correct(2, "subject-name", new Value.Text(NAME + " the second")),
+                    new CorrectionCommand.Correct(
+                        2, "subject-name", new Value.Text(NAME + " the second")),
                     keyed("correct-" + System.nanoTime())));
     ground.heads().signIfChanged(MK);
-    List<Command.Erase.Answer> all = named(view, NAME);
+    List<ErasureCommand.Erase.Answer> all = named(view, NAME);
     assertEquals(3, all.size(), all.toString());
     assertFalse(ground.columnsContaining(NAME).isEmpty(), "the search finds it while it is there");
     assertTrue(replies(reference) > 0);
@@ -103,14 +108,14 @@ class ErasureIT {
                 .execute(
                     TEAM,
                     reference,
-                    new Command.Erase(all, REASON),
+                    new ErasureCommand.Erase(all, REASON),
                     CommandOptions.now().withVersionTag(view.tag())));
 
     assertEquals(List.of(), ground.columnsContaining(NAME));
     assertEquals(0, replies(reference));
     assertEquals(List.of(), named(after, NAME));
     JournalEntry last = after.history().get(after.history().size() - 1);
-    assertEquals(3, ((JournalEvent.ValuesErased) last.what()).erased().size());
+    assertEquals(3, ((ErasureEvent.ValuesErased) last.what()).erased().size());
     assertEquals(TEAM.person(), last.stamp().by().person());
     assertEquals(REASON, last.what().answers().get("reason").words());
 
@@ -144,7 +149,7 @@ class ErasureIT {
             .filter(w -> casework.cases().view(w, view.reference()).isPresent())
             .findFirst()
             .orElseThrow();
-    Command.Erase erase = new Command.Erase(named(view, other), "Because.");
+    ErasureCommand.Erase erase = new ErasureCommand.Erase(named(view, other), "Because.");
     assertTrue(
         casework.cases().execute(somebody, view.reference(), erase, CommandOptions.now())
             instanceof Outcome.Refused);
@@ -171,14 +176,16 @@ class ErasureIT {
         casework
             .people()
             .execute(
-                TEAM, new Command.NamePerson(person, name), keyed("name-" + System.nanoTime())));
+                TEAM,
+                new PersonCommand.NamePerson(person, name),
+                keyed("name-" + System.nanoTime())));
   }
 
-  private static List<Command.Erase.Answer> namesOf(PersonId person) {
+  private static List<ErasureCommand.Erase.Answer> namesOf(PersonId person) {
     return casework.record().ofPartnership(TEAM).orElseThrow().entries().stream()
         .filter(
             e -> e.what() instanceof PersonNamed personNamed && personNamed.person().equals(person))
-        .map(e -> new Command.Erase.Answer(e.place(), PersonNamed.NAME))
+        .map(e -> new ErasureCommand.Erase.Answer(e.place(), PersonNamed.NAME))
         .toList();
   }
 
@@ -190,10 +197,10 @@ class ErasureIT {
     named(person, name + " the second");
     assertFalse(ground.columnsContaining(name).isEmpty(), "the search finds it while it is there");
     assertTrue(replies("people") > 0);
-    List<Command.Erase.Answer> all = namesOf(person);
+    List<ErasureCommand.Erase.Answer> all = namesOf(person);
     assertEquals(2, all.size());
 
-    Command.Erase erase = new Command.Erase(all, REASON);
+    ErasureCommand.Erase erase = new ErasureCommand.Erase(all, REASON);
     TenantUser other = other();
     assertTrue(
         casework.people().execute(other, erase, CommandOptions.now()) instanceof Outcome.Refused);
@@ -238,13 +245,14 @@ class ErasureIT {
         done(
             casework
                 .duties()
-                .recordDone(TEAM, new Command.DoDuty(duty, Optional.of(note)), report));
+                .recordDone(TEAM, new DutyCommand.DoDuty(duty, Optional.of(note)), report));
     assertFalse(ground.columnsContaining(note).isEmpty(), "the search finds it while it is there");
     JournalEntry entry = done.done().get(0);
-    assertEquals(note, entry.what().answers().get(JournalEvent.DutyDone.NOTE).words());
-    Command.Erase erase =
-        new Command.Erase(
-            List.of(new Command.Erase.Answer(entry.place(), JournalEvent.DutyDone.NOTE)), REASON);
+    assertEquals(note, entry.what().answers().get(DutyEvent.DutyDone.NOTE).words());
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(entry.place(), DutyEvent.DutyDone.NOTE)),
+            REASON);
     assertTrue(
         casework.duties().erase(other(), duty, erase, CommandOptions.now())
             instanceof Outcome.Refused);
@@ -265,7 +273,7 @@ class ErasureIT {
         done(
             casework
                 .duties()
-                .recordDone(TEAM, new Command.DoDuty(duty, Optional.of(note)), reported(1)));
+                .recordDone(TEAM, new DutyCommand.DoDuty(duty, Optional.of(note)), reported(1)));
     long place = done.done().get(0).place();
     BodyView back =
         done(casework.duties().withdraw(TEAM, withdrawal(duty, place), CommandOptions.now()));
@@ -273,9 +281,9 @@ class ErasureIT {
         List.of(place),
         back.notCounted().stream().map(JournalEntry::place).limit(1).toList(),
         note);
-    Command.Erase erase =
-        new Command.Erase(
-            List.of(new Command.Erase.Answer(place, JournalEvent.DutyDone.NOTE)), REASON);
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(place, DutyEvent.DutyDone.NOTE)), REASON);
     done(casework.duties().erase(TEAM, duty, erase, CommandOptions.now()));
     assertEquals(List.of(), ground.columnsContaining(note));
     for (long later = place; later < place + 4; later++) {
@@ -286,8 +294,8 @@ class ErasureIT {
     }
   }
 
-  private static Command.TakeBackDuty withdrawal(String duty, long place) {
-    return new Command.TakeBackDuty(duty, place);
+  private static DutyCommand.TakeBackDuty withdrawal(String duty, long place) {
+    return new DutyCommand.TakeBackDuty(duty, place);
   }
 
   private static CommandOptions reported(int daysAgo) {

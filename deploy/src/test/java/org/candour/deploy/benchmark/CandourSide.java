@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.DueFilter;
@@ -37,13 +39,13 @@ final class CandourSide implements BenchmarkedEngine {
   private static final String REVIEW = "review-1";
 
   /** The step belongs to others, so the business unit reports it as done. */
-  private static final Command.OnCase OF_OTHERS =
+  private static final CaseCommand OF_OTHERS =
       step(REVIEW, "national-panel-notice", Map.of("panel-reference", new Value.Text("NP-1")));
 
-  private static final List<Command.OnCase> COMMANDS =
+  private static final List<CaseCommand> COMMANDS =
       List.of(
           step(REVIEW, "referral-form", Map.of()),
-          new Command.DoStep(
+          new ProgressCommand.DoStep(
               REVIEW,
               "threshold-agreement",
               Optional.empty(),
@@ -70,12 +72,12 @@ final class CandourSide implements BenchmarkedEngine {
     new DemoSeeder(null, opening, casework, new NoOpFilesAndPacks(), clock).open();
   }
 
-  private static Command.OnCase step(String review, String step, Map<String, Value> answers) {
-    return new Command.DoStep(review, step, Optional.empty(), Optional.empty(), answers);
+  private static CaseCommand step(String review, String step, Map<String, Value> answers) {
+    return new ProgressCommand.DoStep(review, step, Optional.empty(), Optional.empty(), answers);
   }
 
-  private static Command.OnCase fact(String fact) {
-    return new Command.RecordFacts(Map.of(fact, new Value.YesNo(true)));
+  private static CaseCommand fact(String fact) {
+    return new ReviewCommand.RecordFacts(Map.of(fact, new Value.YesNo(true)));
   }
 
   @Override
@@ -96,7 +98,7 @@ final class CandourSide implements BenchmarkedEngine {
         .toList();
   }
 
-  private CommandOptions terms(Command.OnCase command) {
+  private CommandOptions terms(CaseCommand command) {
     if (!command.equals(OF_OTHERS)) {
       return CommandOptions.now();
     }

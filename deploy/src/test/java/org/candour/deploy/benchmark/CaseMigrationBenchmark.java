@@ -15,7 +15,8 @@ import org.candour.application.calendar.ClosureImpact;
 import org.candour.application.casemigration.CaseMigrationView;
 import org.candour.application.casemigration.DryRunService;
 import org.candour.application.casemigration.DryRunView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CalendarCommand;
+import org.candour.application.command.CaseMigrationCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
@@ -125,7 +126,7 @@ class CaseMigrationBenchmark {
             .closures()
             .forecastImpact(
                 StoreBenchmarkFixture.who(StoreBenchmarkFixture.LARGE),
-                new Command.CloseDays(monday, monday, "Training"));
+                new CalendarCommand.CloseDays(monday, monday, "Training"));
     if (!(outcome instanceof Outcome.Done<ClosureImpact> done)) {
       throw new IllegalStateException(outcome.toString());
     }
@@ -137,7 +138,9 @@ class CaseMigrationBenchmark {
   private static void measureMigration(Casework casework, BackgroundWork behind) {
     TenantUser who = StoreBenchmarkFixture.who(StoreBenchmarkFixture.SMALL);
     Outcome<CaseMigrationView> begun =
-        casework.moves().begin(who, new Command.MoveCases(NEXT, List.of()), CommandOptions.now());
+        casework
+            .moves()
+            .begin(who, new CaseMigrationCommand.MoveCases(NEXT, List.of()), CommandOptions.now());
     if (!(begun instanceof Outcome.Done<CaseMigrationView>)) {
       throw new IllegalStateException(begun.toString());
     }

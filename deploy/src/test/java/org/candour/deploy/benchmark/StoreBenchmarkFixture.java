@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.AccessScope;
@@ -192,8 +193,8 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
     throw new IllegalStateException(outcome.toString());
   }
 
-  static final Command.Refer REFERRAL =
-      new Command.Refer(
+  static final ReferralCommand.Refer REFERRAL =
+      new ReferralCommand.Refer(
           "child-rapid-review",
           "mkcc",
           Map.of(
@@ -206,8 +207,8 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
               "place", new Value.Choice("our-area")),
           Map.of("reason", new Value.Text("Taken to hospital with unexplained injuries.")));
 
-  private static final Command.RecordFacts FACTS =
-      new Command.RecordFacts(
+  private static final ReviewCommand.RecordFacts FACTS =
+      new ReviewCommand.RecordFacts(
           Map.of(
               "looked-after", new Value.YesNo(true),
               "subject-name", new Value.Text("Child Aspen")));

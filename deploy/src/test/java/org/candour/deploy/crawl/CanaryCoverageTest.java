@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.command.Command;
+import org.candour.application.command.SealedTypes;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.junit.jupiter.api.Test;
@@ -135,7 +136,7 @@ class CanaryCoverageTest {
   void every_kind_that_can_hold_text_has_a_canary_or_a_reason() {
     List<String> holdingText =
         Stream.of(JournalEvent.class, Command.class)
-            .flatMap(CanaryCoverageTest::kindsOf)
+            .flatMap(SealedTypes::leaves)
             .distinct()
             .filter(CanaryCoverageTest::holdsText)
             .map(Class::getSimpleName)
@@ -145,12 +146,6 @@ class CanaryCoverageTest {
             .flatMap(names -> Arrays.stream(names.split(" ")));
 
     assertThat(accountedFor).containsExactlyInAnyOrderElementsOf(holdingText);
-  }
-
-  private static Stream<Class<?>> kindsOf(Class<?> type) {
-    return type.isSealed()
-        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(CanaryCoverageTest::kindsOf)
-        : Stream.of(type);
   }
 
   private static boolean holdsText(Class<?> kind) {

@@ -19,9 +19,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.mail.MailOutbox;
 import org.candour.application.request.ReferenceDataCache;
@@ -81,7 +81,8 @@ class MailDeliveryRunTest {
               .people()
               .execute(
                   hannah,
-                  new Command.NamePerson(HANNAH, "Hannah Frost", Optional.of("hannah@example.org")),
+                  new PersonCommand.NamePerson(
+                      HANNAH, "Hannah Frost", Optional.of("hannah@example.org")),
                   CommandOptions.now()));
       for (int i = 0; i < MEETINGS; i++) {
         done(

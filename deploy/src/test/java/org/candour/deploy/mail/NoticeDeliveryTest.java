@@ -27,9 +27,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MailCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.mail.MailFailure;
 import org.candour.application.mail.MailOutbox;
@@ -40,7 +44,7 @@ import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -94,15 +98,15 @@ class NoticeDeliveryTest {
     opening.appoint(KENT, List.of(holder("hannah", "county-council", "partnership-manager")));
     for (InitialAppointment contact : contacts()) {
       String address = contact.name() + "@example.org";
-      for (Command.OnPeople command :
+      for (PeopleCommand command :
           List.of(
-              new Command.NamePerson(contact.person(), contact.name(), Optional.of(address)),
+              new PersonCommand.NamePerson(contact.person(), contact.name(), Optional.of(address)),
               contact.toCommand(LocalDate.of(2026, 6, 1)))) {
         done(own.at(NOW).people().execute(HANNAH, command, CommandOptions.now()));
       }
     }
-    Command.Refer referral =
-        new Command.Refer(
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
             "rapid-review",
             "county-council",
             Map.of(
@@ -171,7 +175,7 @@ class NoticeDeliveryTest {
               .execute(
                   HANNAH,
                   reference,
-                  new Command.SendNotice("review-1", STEP),
+                  new ProgressCommand.SendNotice("review-1", STEP),
                   CommandOptions.now()));
       runJob(own, port, NOW.plusSeconds(30));
       assertEquals(
@@ -268,7 +272,7 @@ class NoticeDeliveryTest {
     difficult.start();
     try (InstallationFixture own = InstallationFixture.start()) {
       String reference = referred(own);
-      Command.SendNotice notice = new Command.SendNotice("review-1", STEP);
+      ProgressCommand.SendNotice notice = new ProgressCommand.SendNotice("review-1", STEP);
       done(own.at(NOW).cases().execute(HANNAH, reference, notice, CommandOptions.now()));
       int port = difficult.getPortAllocated();
       runJob(own, port, NOW.plusSeconds(30));
@@ -285,10 +289,10 @@ class NoticeDeliveryTest {
           state(own.at(later).cases().view(HANNAH, reference).orElseThrow()));
 
       PersonId ward = new PersonId("of-hospitals");
-      Command.NamePerson right =
-          new Command.NamePerson(ward, "of-hospitals", Optional.of("ward@example.org"));
+      PersonCommand.NamePerson right =
+          new PersonCommand.NamePerson(ward, "of-hospitals", Optional.of("ward@example.org"));
       done(own.at(later).people().execute(HANNAH, right, CommandOptions.now()));
-      Command.SendAgain again = new Command.SendAgain(left.notSent().get(0).mail());
+      MailCommand.SendAgain again = new MailCommand.SendAgain(left.notSent().get(0).mail());
       done(own.at(later).mail().execute(HANNAH, again, CommandOptions.now()));
       runJob(own, port, later.plusSeconds(60));
       assertTrue(taken.contains("ward@example.org"), taken::toString);

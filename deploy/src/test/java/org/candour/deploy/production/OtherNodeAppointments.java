@@ -5,14 +5,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.AppointmentStatus;
@@ -30,11 +32,11 @@ record OtherNodeAppointments(ExternalDatabaseFixture database, TenantUser by) {
   /** Appoints a new person to the same role as the appointing user. */
   void appoint(String person, String name) {
     PersonId added = new PersonId(person);
-    does(casework -> new Command.NamePerson(added, name));
+    does(casework -> new PersonCommand.NamePerson(added, name));
     does(
         casework -> {
           Appointment appointment = held(casework, by.person()).appointment();
-          return new Command.Appoint(
+          return new AppointmentCommand.Appoint(
               added,
               appointment.agency(),
               appointment.holding(),
@@ -48,7 +50,7 @@ record OtherNodeAppointments(ExternalDatabaseFixture database, TenantUser by) {
   void end(String person) {
     does(
         casework ->
-            new Command.EndAppointment(
+            new AppointmentCommand.EndAppointment(
                 held(casework, new PersonId(person)).id(),
                 Optional.empty(),
                 AppointmentEnded.Because.LEFT,
@@ -62,7 +64,7 @@ record OtherNodeAppointments(ExternalDatabaseFixture database, TenantUser by) {
         .orElseThrow();
   }
 
-  private void does(Function<Casework, Command.OnPeople> command) {
+  private void does(Function<Casework, PeopleCommand> command) {
     try (CloseableStore store = database.open()) {
       Casework casework =
           new Casework(

@@ -25,10 +25,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.command.WebhookCommand;
 import org.candour.application.crypto.PartnershipKeys;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.webhooks.SsrfGuard;
@@ -97,7 +98,7 @@ class WebhookDeliveryRunTest {
             .cases()
             .refer(
                 WHO,
-                new Command.Refer(
+                new ReferralCommand.Refer(
                     "rapid-review",
                     "county-council",
                     Map.of("panel-notified", new Value.YesNo(true)),
@@ -122,8 +123,8 @@ class WebhookDeliveryRunTest {
           List.of(
               InitialAppointment.ofPost(
                   HANNAH, "Hannah Frost", "county-council", "partnership-manager")));
-      Command.TellProgram tell =
-          new Command.TellProgram(server.url().toString(), Set.of("case-referred"));
+      WebhookCommand.TellProgram tell =
+          new WebhookCommand.TellProgram(server.url().toString(), Set.of("case-referred"));
       assertInstanceOf(
           Outcome.Refused.class,
           service(own, NOW, WebhookConfig.ssrfGuard("")).execute(WHO, tell, CommandOptions.now()));
@@ -139,7 +140,7 @@ class WebhookDeliveryRunTest {
           done(service(own, NOW.plusSeconds(90), ALLOWING)
                   .execute(
                       WHO,
-                      new Command.RenewCallbackSecret(set.programs().get(0).callback()),
+                      new WebhookCommand.RenewCallbackSecret(set.programs().get(0).callback()),
                       CommandOptions.now()))
               .made()
               .orElseThrow()

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseViewBuilder;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.CapacityFormatter;
 import org.candour.application.request.CommandContext;
@@ -17,6 +17,7 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -37,7 +38,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
   /** The result of an access command, including whether the caller still has access to the case. */
   record Result(CaseRow row, boolean open) {}
 
-  Result handle(RequestContext.OpenedCase opened, Command.OnAccess command) {
+  Result handle(RequestContext.OpenedCase opened, AccessCommand command) {
     change().requireKnownPerson(command.person());
     CaseCommandHandler.UpdatedCase grown = append(opened, toEvent(command));
     return new Result(grown.row(), change().request().hasAccess(opened.row().id()));
@@ -47,46 +48,46 @@ record AccessCommandHandler(CaseCommandHandler cases) {
       RequestContext.OpenedCase opened, JournalEvent event) {
     // the agreement of the last required member also records the body's decision
     return Optional.of(event)
-        .filter(JournalEvent.AnswerAgreed.class::isInstance)
-        .flatMap(agreed -> ((JournalEvent.AnswerAgreed) agreed).said())
+        .filter(AccessEvent.AnswerAgreed.class::isInstance)
+        .flatMap(agreed -> ((AccessEvent.AnswerAgreed) agreed).said())
         .flatMap(
             together ->
                 cases.appendIfAccepted(opened.row(), opened.journal(), List.of(event, together)))
         .orElseGet(() -> cases.append(opened.row(), opened.journal(), List.of(event)));
   }
 
-  private static JournalEvent toEvent(Command.OnAccess command) {
-    if (command instanceof Command.DeclareConflict declareConflict) {
-      return new JournalEvent.ConflictDeclared(
+  private static JournalEvent toEvent(AccessCommand command) {
+    if (command instanceof AccessCommand.DeclareConflict declareConflict) {
+      return new AccessEvent.ConflictDeclared(
           declareConflict.person(), reason(declareConflict.reason()));
     }
-    if (command instanceof Command.EndConflict endConflict) {
-      return new JournalEvent.ConflictEnded(endConflict.person(), reason(endConflict.reason()));
+    if (command instanceof AccessCommand.EndConflict endConflict) {
+      return new AccessEvent.ConflictEnded(endConflict.person(), reason(endConflict.reason()));
     }
-    if (command instanceof Command.Declare declare) {
-      return new JournalEvent.DeclarationsMade(declare.person(), declare.declarations());
+    if (command instanceof AccessCommand.Declare declare) {
+      return new AccessEvent.DeclarationsMade(declare.person(), declare.declarations());
     }
-    if (command instanceof Command.TakePart takePart) {
-      return new JournalEvent.TakesPart(takePart.agency(), takePart.person(), takePart.contact());
+    if (command instanceof AccessCommand.TakePart takePart) {
+      return new AccessEvent.TakesPart(takePart.agency(), takePart.person(), takePart.contact());
     }
-    if (command instanceof Command.EndPart endPart) {
-      return new JournalEvent.TakesPartNoLonger(endPart.agency(), endPart.person());
+    if (command instanceof AccessCommand.EndPart endPart) {
+      return new AccessEvent.TakesPartNoLonger(endPart.agency(), endPart.person());
     }
-    if (command instanceof Command.GiveAccess giveAccess) {
-      return new JournalEvent.AccessGiven(giveAccess.person(), giveAccess.until(), Map.of());
+    if (command instanceof AccessCommand.GiveAccess giveAccess) {
+      return new AccessEvent.AccessGiven(giveAccess.person(), giveAccess.until(), Map.of());
     }
-    if (command instanceof Command.RefuseAccess refuseAccess) {
-      return new JournalEvent.AccessRefused(refuseAccess.person(), reason(refuseAccess.reason()));
+    if (command instanceof AccessCommand.RefuseAccess refuseAccess) {
+      return new AccessEvent.AccessRefused(refuseAccess.person(), reason(refuseAccess.reason()));
     }
-    if (command instanceof Command.AgreeOnAccess agreeOnAccess) {
-      return new JournalEvent.AnswerAgreed(
+    if (command instanceof AccessCommand.AgreeOnAccess agreeOnAccess) {
+      return new AccessEvent.AnswerAgreed(
           agreeOnAccess.person(),
           agreeOnAccess.act(),
           agreeOnAccess.until(),
           reason(agreeOnAccess.reason()));
     }
-    Command.EndAccess endAccess = (Command.EndAccess) command;
-    return new JournalEvent.AccessEnded(endAccess.person(), reason(endAccess.reason()));
+    AccessCommand.EndAccess endAccess = (AccessCommand.EndAccess) command;
+    return new AccessEvent.AccessEnded(endAccess.person(), reason(endAccess.reason()));
   }
 
   private static Map<String, Value> reason(String text) {
@@ -106,7 +107,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
     PartnershipData.Loaded file = change().data().caseFile(row.get().id(), change().now());
     if (!Engine.access(file.caseFile()).waiting().containsKey(person)) {
       cases.appendIfAccepted(
-          row.get(), file.journal(), List.of(new JournalEvent.AccessAsked(person, reason(reason))));
+          row.get(), file.journal(), List.of(new AccessEvent.AccessAsked(person, reason(reason))));
     }
   }
 

@@ -3,7 +3,8 @@ package org.candour.application.access;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AccessRequestCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
@@ -71,7 +72,7 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
     }
     return runner.write(
         who,
-        new Command.AskAccess(reference, reason),
+        new AccessRequestCommand.AskAccess(reference, reason),
         terms,
         Optional.empty(),
         change -> {
@@ -85,7 +86,7 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
 
   /** Executes an access command on a case. */
   public Outcome<AccessResult> execute(
-      TenantUser who, String reference, Command.OnAccess command, CommandOptions terms) {
+      TenantUser who, String reference, AccessCommand command, CommandOptions terms) {
     return runner.write(
         who,
         command,

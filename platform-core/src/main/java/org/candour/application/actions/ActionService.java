@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.command.Command;
+import org.candour.application.command.ActionReportCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
@@ -24,7 +24,7 @@ import org.candour.application.store.actions.ActionFilter;
 import org.candour.application.store.actions.ActionItem;
 import org.candour.document.xlsx.SpreadsheetDownload;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -82,7 +82,10 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
 
   /** Records a progress report for an action. */
   public Outcome<ActionView> report(
-      TenantUser who, String reference, Command.ReportAction command, CommandOptions terms) {
+      TenantUser who,
+      String reference,
+      ActionReportCommand.ReportAction command,
+      CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -100,7 +103,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static void report(
-      CommandContext change, String reference, Command.ReportAction command) {
+      CommandContext change, String reference, ActionReportCommand.ReportAction command) {
     ActionAccessPolicy.VisibleActions seen =
         change
             .data()

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.candour.application.request.RequestContext;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
-import org.candour.domain.journal.JournalEvent.FileAttached;
+import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.crypto.Secret;
@@ -317,8 +317,8 @@ public class InvitationLinkService {
       InvitationRow link,
       Secret linkSecret,
       Instant now) {
-    Command.Appoint holds =
-        new Command.Appoint(
+    AppointmentCommand.Appoint holds =
+        new AppointmentCommand.Appoint(
             person,
             link.agency(),
             new HoldsPost(link.post()),

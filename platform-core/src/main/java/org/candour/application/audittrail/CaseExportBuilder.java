@@ -19,8 +19,8 @@ import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredEntry;
 import org.candour.application.store.StoredFramework;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
 import org.candour.proof.AuditEntryRow;
@@ -98,10 +98,10 @@ record CaseExportBuilder(
         .filter(entry -> !places.contains(entry.place()))
         .flatMap(
             entry ->
-                entry.what() instanceof JournalEvent.ValuesErased erasure
+                entry.what() instanceof ErasureEvent.ValuesErased erasure
                     ? erasure.erased().stream()
                     : Stream.empty())
-        .map(JournalEvent.Erasure::place)
+        .map(ErasureEvent.Erasure::place)
         .collect(Collectors.toSet());
   }
 

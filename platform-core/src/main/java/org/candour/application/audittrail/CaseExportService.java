@@ -13,8 +13,8 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.Store;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.proof.ByteString;
 
 /**
@@ -95,8 +95,8 @@ public class CaseExportService {
 
   /** Returns whether the entry is a decision that can be proved. */
   static boolean isDecision(JournalEntry entry) {
-    return entry.what() instanceof JournalEvent.DecisionMade
-        || entry.what() instanceof JournalEvent.DisagreementSettled;
+    return entry.what() instanceof DecisionEvent.DecisionMade
+        || entry.what() instanceof DecisionEvent.DisagreementSettled;
   }
 
   /**

@@ -15,8 +15,9 @@ import org.candour.application.store.opening.SandboxRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.retention.MeetingRecords;
@@ -28,9 +29,7 @@ import org.candour.engine.retention.RetentionStatus;
  */
 public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   private static final Map<String, Value> CASE_ERASED =
-      Map.of(
-          JournalEvent.OfRecord.REASON,
-          new Value.Text("It was about a case that has been erased."));
+      Map.of(RetentionEvent.REASON, new Value.Text("It was about a case that has been erased."));
 
   /** Does whatever is outstanding in a partnership or sandbox. */
   public void run(PartnershipId partnership) {
@@ -104,7 +103,7 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   private static List<String> expiredComments(List<JournalEntry> meeting, PartnershipData data) {
     List<String> expired = new ArrayList<>();
     for (JournalEntry entry : meeting) {
-      if (entry.what() instanceof JournalEvent.MinutesAnswered
+      if (entry.what() instanceof MinutesEvent.MinutesAnswered
           && RetentionStatus.hold(meeting).isEmpty()) {
         RetentionStatus.personal(entry).stream()
             .filter(comment -> hasExpired(entry, MeetingRecords.casesOf(comment, meeting), data))

@@ -15,10 +15,10 @@ import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.DecisionMade;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
@@ -141,7 +141,7 @@ public record ExportSummary(
       String option =
           entry.what() instanceof DecisionMade made
               ? made.option()
-              : ((JournalEvent.DisagreementSettled) entry.what()).option();
+              : ((DecisionEvent.DisagreementSettled) entry.what()).option();
       lines.add("Step: " + words.step(review, step));
       lines.add("Decided: " + words.choice(review, step, option));
       lines.add("Happened: " + entry.stamp().happened().words());

@@ -17,7 +17,7 @@ import org.candour.application.request.CommandRunner;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.Store;
 import org.candour.application.store.opening.RestoreRepository.Restore;
-import org.candour.domain.journal.JournalEvent.DatabaseRestored;
+import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ExternalHeadStore;
 import org.candour.proof.TreeHead;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.command.Command;
+import org.candour.application.command.CalendarCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
@@ -19,6 +19,7 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.ReadKind;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.time.LondonTime;
@@ -71,7 +72,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
    * Forecasts which deadlines would move if the days were closed, or returns every reason they
    * cannot be.
    */
-  public Outcome<ClosureImpact> forecastImpact(TenantUser who, Command.CloseDays command) {
+  public Outcome<ClosureImpact> forecastImpact(TenantUser who, CalendarCommand.CloseDays command) {
     try {
       return queries
           .find(who, ReadKind.CASE, request -> Optional.of(impact(request, command)))
@@ -82,9 +83,9 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
     }
   }
 
-  private static ClosureImpact impact(RequestContext request, Command.CloseDays closeDays) {
+  private static ClosureImpact impact(RequestContext request, CalendarCommand.CloseDays closeDays) {
     JournalEvent event =
-        new JournalEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
+        new CalendarEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
     PartnershipData.Journal journal = partnershipJournal(request).journal();
     Proposal proposal =
         new CommandContext(request, CommandOptions.now())
@@ -154,7 +155,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
 
   /** Closes days, reopens them or records the second person's approval or refusal. */
   public Outcome<ClosureView> execute(
-      TenantUser who, Command.OnDays command, CommandOptions terms) {
+      TenantUser who, CalendarCommand command, CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -181,11 +182,11 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static JournalEvent toEvent(
-      RequestContext request, Command.OnDays command, PartnershipData.Journal journal) {
-    if (command instanceof Command.CloseDays closeDays) {
-      return new JournalEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
+      RequestContext request, CalendarCommand command, PartnershipData.Journal journal) {
+    if (command instanceof CalendarCommand.CloseDays closeDays) {
+      return new CalendarEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
     }
-    if (command instanceof Command.OpenDays openDays) {
+    if (command instanceof CalendarCommand.OpenDays openDays) {
       boolean clears =
           Engine.closures(journal.entries())
               .at(openDays.place())
@@ -196,11 +197,11 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
                               request, new CalendarVersionBuilder(request).opening(closure))
                           .clears())
               .orElse(false);
-      return new JournalEvent.DaysOpened(
+      return new CalendarEvent.DaysOpened(
           openDays.place(), clears, reason(Optional.of(openDays.reason())));
     }
-    Command.AnswerDays answerDays = (Command.AnswerDays) command;
-    return new JournalEvent.DaysAnswered(
+    CalendarCommand.AnswerDays answerDays = (CalendarCommand.AnswerDays) command;
+    return new CalendarEvent.DaysAnswered(
         answerDays.place(), answerDays.agrees(), reason(answerDays.reason()));
   }
 

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseMigrationCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
@@ -42,7 +42,7 @@ public record CaseMigrationService(
    * @param command the cases by reference; none means all eligible cases
    */
   public Outcome<CaseMigrationView> begin(
-      TenantUser who, Command.MoveCases command, CommandOptions terms) {
+      TenantUser who, CaseMigrationCommand.MoveCases command, CommandOptions terms) {
     Outcome<CaseMigrationView> outcome =
         runner.write(
             who,
@@ -61,7 +61,7 @@ public record CaseMigrationService(
   }
 
   private static CommandRunner.Written<CaseMigrationView> start(
-      CommandContext change, Command.MoveCases command) {
+      CommandContext change, CaseMigrationCommand.MoveCases command) {
     RequestContext request = change.request();
     validate(request, command.version());
     Map<String, String> chosen = chosen(request, command);
@@ -98,7 +98,8 @@ public record CaseMigrationService(
   }
 
   /** Returns the requested cases, by id, from those that the dry run found eligible. */
-  private static Map<String, String> chosen(RequestContext request, Command.MoveCases command) {
+  private static Map<String, String> chosen(
+      RequestContext request, CaseMigrationCommand.MoveCases command) {
     TrialFindings found =
         request
             .tx()
@@ -253,7 +254,7 @@ public record CaseMigrationService(
     Outcome<String> outcome =
         runner.write(
             new TenantUser(partnership, move.person()),
-            new Command.MoveCases(move.framework(), List.of(row.reference())),
+            new CaseMigrationCommand.MoveCases(move.framework(), List.of(row.reference())),
             CommandOptions.now(),
             Optional.of(row.reference()),
             change -> recordMigration(change, move, row),

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.ActionCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
@@ -12,14 +13,16 @@ import org.candour.application.request.RollbackException;
 import org.candour.application.store.actions.ActionRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionEvent;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
+import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.ActionAgreed;
-import org.candour.domain.journal.JournalEvent.ActionAnswered;
-import org.candour.domain.journal.JournalEvent.ActionChanged;
-import org.candour.domain.journal.JournalEvent.ActionReported;
-import org.candour.domain.journal.JournalEvent.ActionsReminded;
-import org.candour.domain.journal.JournalEvent.Recommended;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 
@@ -27,11 +30,11 @@ import org.candour.engine.assessment.Assessment;
 record ActionEventMapper(CommandContext change, PartnershipData.Journal journal) {
 
   /** Returns the events for a command, or none if it is not about actions. */
-  List<JournalEvent> eventsFor(Command.OnCase command) {
-    if (command instanceof Command.AgreeActions agreeActions) {
+  List<JournalEvent> eventsFor(CaseCommand command) {
+    if (command instanceof ActionCommand.AgreeActions agreeActions) {
       return agreed(agreeActions);
     }
-    if (command instanceof Command.ChangeAction changeAction) {
+    if (command instanceof ActionCommand.ChangeAction changeAction) {
       changeAction.person().ifPresent(change::requireKnownPerson);
       return List.of(
           new ActionChanged(
@@ -41,10 +44,10 @@ record ActionEventMapper(CommandContext change, PartnershipData.Journal journal)
               changeAction.by(),
               Map.of("reason", new Value.Text(changeAction.reason()))));
     }
-    if (command instanceof Command.RemindActions remindActions) {
+    if (command instanceof ActionCommand.RemindActions remindActions) {
       return List.of(new ActionsReminded(remindActions.actions()));
     }
-    return command instanceof Command.AnswerAction answerAction
+    return command instanceof ActionCommand.AnswerAction answerAction
         ? List.of(
             new ActionAnswered(
                 answerAction.action(),
@@ -57,7 +60,7 @@ record ActionEventMapper(CommandContext change, PartnershipData.Journal journal)
         : List.of();
   }
 
-  private List<JournalEvent> agreed(Command.AgreeActions agreeActions) {
+  private List<JournalEvent> agreed(ActionCommand.AgreeActions agreeActions) {
     List<JournalEvent> all = new ArrayList<>();
     Optional<String> recommendation =
         agreeActions
@@ -75,7 +78,7 @@ record ActionEventMapper(CommandContext change, PartnershipData.Journal journal)
                         agreeActions.step(),
                         Map.of(Recommended.TEXT, new Value.Text(text)))));
     long number = nextNumber(ActionAgreed.class);
-    for (Command.AgreeActions.Agreed agreed : agreeActions.actions()) {
+    for (ActionCommand.AgreeActions.Agreed agreed : agreeActions.actions()) {
       agreed.person().ifPresent(change::requireKnownPerson);
       all.add(
           new ActionAgreed(
@@ -104,8 +107,8 @@ record ActionEventMapper(CommandContext change, PartnershipData.Journal journal)
   /** Returns whether an entry may affect the action projection of its case. */
   static boolean affectsActions(JournalEntry entry) {
     return entry.what() instanceof ActionEvent
-        || entry.what() instanceof JournalEvent.Corrected
-        || entry.what() instanceof JournalEvent.CaseSetAside;
+        || entry.what() instanceof CorrectionEvent.Corrected
+        || entry.what() instanceof ReviewEvent.CaseSetAside;
   }
 
   /** Returns the projection rows for all actions of a case. */

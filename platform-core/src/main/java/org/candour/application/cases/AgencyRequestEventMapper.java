@@ -7,14 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgencyCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RollbackException;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.AgenciesAsked;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.StepStatus;
 
@@ -25,19 +27,19 @@ import org.candour.engine.assessment.StepStatus;
 record AgencyRequestEventMapper(
     CommandContext change, String caseId, PartnershipData.Journal journal) {
 
-  List<JournalEvent> eventsFor(Command.AskAgencies askAgencies) {
+  List<JournalEvent> eventsFor(AgencyCommand.AskAgencies askAgencies) {
     List<JournalEvent> all = new ArrayList<>();
     Set<String> fresh = new TreeSet<>(askAgencies.agencies());
     fresh.removeAll(alreadyAsked(askAgencies));
     if (!fresh.isEmpty()) {
-      all.add(new JournalEvent.AgenciesNamed(askAgencies.review(), fresh));
+      all.add(new AgencyEvent.AgenciesNamed(askAgencies.review(), fresh));
     }
     askAgencies
         .contacts()
         .forEach(
             (agency, person) -> {
               change.requireKnownPerson(person);
-              all.add(new JournalEvent.TakesPart(agency, person, true));
+              all.add(new AccessEvent.TakesPart(agency, person, true));
             });
     askAgencies
         .words()
@@ -66,7 +68,7 @@ record AgencyRequestEventMapper(
   }
 
   private static AgenciesAsked asking(
-      Command.AskAgencies askAgencies,
+      AgencyCommand.AskAgencies askAgencies,
       Set<String> agencies,
       Optional<LocalDate> day,
       Map<String, Value> answers) {
@@ -75,7 +77,7 @@ record AgencyRequestEventMapper(
   }
 
   /** Returns the agencies that have already been asked. */
-  private Set<String> alreadyAsked(Command.AskAgencies askAgencies) {
+  private Set<String> alreadyAsked(AgencyCommand.AskAgencies askAgencies) {
     return change
         .data()
         .cachedAssessment(caseId, journal)

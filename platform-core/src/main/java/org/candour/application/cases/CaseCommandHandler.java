@@ -7,8 +7,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.CorrectionCommand;
+import org.candour.application.command.DecisionCommand;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
+import org.candour.application.command.ScrutinyCommand;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.mail.AssignmentNotifier;
 import org.candour.application.request.CommandContext;
@@ -22,9 +30,15 @@ import org.candour.application.store.StoredEntry;
 import org.candour.application.store.UnconfirmedAttendanceRow;
 import org.candour.application.webhooks.WebhookEnqueuer;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.RecordAnswered;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -137,7 +151,7 @@ public record CaseCommandHandler(CommandContext change) {
   private static boolean affectsConfirmations(JournalEntry entry) {
     return entry.what().basedOnSitting().isPresent()
         || entry.what() instanceof RecordAnswered
-        || entry.what() instanceof JournalEvent.Corrected;
+        || entry.what() instanceof CorrectionEvent.Corrected;
   }
 
   private void updateConfirmations(String id, List<JournalEntry> all) {
@@ -182,7 +196,7 @@ public record CaseCommandHandler(CommandContext change) {
    * then until commit so that no number is skipped or duplicated. Validation does not depend on the
    * reference.
    */
-  UpdatedCase refer(Command.Refer refer) {
+  UpdatedCase refer(ReferralCommand.Refer refer) {
     String id = Ids.next(change.now());
     List<JournalEntry> admitted =
         CommandContext.requireAccepted(
@@ -196,7 +210,7 @@ public record CaseCommandHandler(CommandContext change) {
     enqueueWebhooks(id, admitted, derived.after(), admitted);
     String reference = allocateReference();
     List<JournalEntry> all = new ArrayList<>(admitted);
-    all.set(0, admitted.get(0).withEvent(new JournalEvent.CaseOpened(reference)));
+    all.set(0, admitted.get(0).withEvent(new ReviewEvent.CaseOpened(reference)));
     Assessment after = derived.after().called(reference);
     ByteString head =
         writer.append(id, all, PartnershipData.Journal.empty().head(), change.caller().framework());
@@ -205,14 +219,14 @@ public record CaseCommandHandler(CommandContext change) {
     return new UpdatedCase(row, all, after, head);
   }
 
-  private static List<JournalEvent> referralEvents(Command.Refer refer) {
+  private static List<JournalEvent> referralEvents(ReferralCommand.Refer refer) {
     List<JournalEvent> what = new ArrayList<>();
-    what.add(new JournalEvent.CaseOpened(""));
+    what.add(new ReviewEvent.CaseOpened(""));
     if (!refer.facts().isEmpty()) {
-      what.add(new JournalEvent.FactsRecorded(refer.facts()));
+      what.add(new ReviewEvent.FactsRecorded(refer.facts()));
     }
     what.add(
-        new JournalEvent.ReviewOpened("review-1", refer.type(), refer.agency(), refer.answers()));
+        new ReviewEvent.ReviewOpened("review-1", refer.type(), refer.agency(), refer.answers()));
     return what;
   }
 
@@ -224,17 +238,17 @@ public record CaseCommandHandler(CommandContext change) {
     return String.format(Locale.ROOT, "%s-%d-%04d", beginning, year, number);
   }
 
-  UpdatedCase onCase(CaseRow row, PartnershipData.Journal journal, Command.OnCase command) {
-    if (command instanceof Command.Erase erase) {
+  UpdatedCase onCase(CaseRow row, PartnershipData.Journal journal, CaseCommand command) {
+    if (command instanceof ErasureCommand.Erase erase) {
       return new CaseEraser(this).erase(row, journal, erase);
     }
-    if (command instanceof Command.AskAgencies askAgencies) {
+    if (command instanceof AgencyCommand.AskAgencies askAgencies) {
       return append(
           row,
           journal,
           new AgencyRequestEventMapper(change, row.id(), journal).eventsFor(askAgencies));
     }
-    if (command instanceof Command.SendNotice sendNotice) {
+    if (command instanceof ProgressCommand.SendNotice sendNotice) {
       return append(row, journal, List.of(new NoticeEventMapper(change, row).of(sendNotice)));
     }
     List<JournalEvent> actions = new ActionEventMapper(change, journal).eventsFor(command);
@@ -242,12 +256,12 @@ public record CaseCommandHandler(CommandContext change) {
       return append(row, journal, actions);
     }
     List<JournalEvent> what = new ArrayList<>();
-    if (command instanceof Command.OpenReview openReview && !openReview.facts().isEmpty()) {
-      what.add(new JournalEvent.FactsRecorded(openReview.facts()));
+    if (command instanceof ReviewCommand.OpenReview openReview && !openReview.facts().isEmpty()) {
+      what.add(new ReviewEvent.FactsRecorded(openReview.facts()));
     }
     JournalEvent event = toEvent(command, journal);
     what.add(event);
-    if (event instanceof JournalEvent.Agreed agreed && agreed.said().isPresent()) {
+    if (event instanceof DecisionEvent.Agreed agreed && agreed.said().isPresent()) {
       // the agreement of the last required member also records the body's decision
       Optional<UpdatedCase> together =
           appendIfAccepted(row, journal, List.of(event, agreed.said().get()));
@@ -258,15 +272,15 @@ public record CaseCommandHandler(CommandContext change) {
     return append(row, journal, what);
   }
 
-  private JournalEvent toEvent(Command.OnCase command, PartnershipData.Journal journal) {
-    if (command instanceof Command.RecordFacts recordFacts) {
-      return new JournalEvent.FactsRecorded(recordFacts.facts());
+  private JournalEvent toEvent(CaseCommand command, PartnershipData.Journal journal) {
+    if (command instanceof ReviewCommand.RecordFacts recordFacts) {
+      return new ReviewEvent.FactsRecorded(recordFacts.facts());
     }
-    if (command instanceof Command.NameAgencies nameAgencies) {
-      return new JournalEvent.AgenciesNamed(nameAgencies.review(), nameAgencies.agencies());
+    if (command instanceof AgencyCommand.NameAgencies nameAgencies) {
+      return new AgencyEvent.AgenciesNamed(nameAgencies.review(), nameAgencies.agencies());
     }
-    if (command instanceof Command.RemindAgencies remindAgencies) {
-      return new JournalEvent.AgenciesAsked(
+    if (command instanceof AgencyCommand.RemindAgencies remindAgencies) {
+      return new AgencyEvent.AgenciesAsked(
           remindAgencies.review(),
           remindAgencies.step(),
           remindAgencies.agencies(),
@@ -274,12 +288,12 @@ public record CaseCommandHandler(CommandContext change) {
           true,
           Map.of());
     }
-    if (command instanceof Command.DoStep doStep) {
-      return new JournalEvent.StepDone(
+    if (command instanceof ProgressCommand.DoStep doStep) {
+      return new ProgressEvent.StepDone(
           doStep.review(), doStep.step(), doStep.agency(), doStep.answer(), doStep.answers());
     }
-    if (command instanceof Command.Decide decide) {
-      return new JournalEvent.DecisionMade(
+    if (command instanceof DecisionCommand.Decide decide) {
+      return new DecisionEvent.DecisionMade(
           decide.review(),
           decide.step(),
           decide.option(),
@@ -287,11 +301,11 @@ public record CaseCommandHandler(CommandContext change) {
           Optional.empty(),
           Optional.empty());
     }
-    if (command instanceof Command.Endorse endorse) {
-      return new JournalEvent.EndorsementGiven(
+    if (command instanceof DecisionCommand.Endorse endorse) {
+      return new DecisionEvent.EndorsementGiven(
           endorse.review(), endorse.step(), endorse.outcome(), endorse.answers());
     }
-    if (command instanceof Command.SetAside setAside) {
+    if (command instanceof ReviewCommand.SetAside setAside) {
       return new SetAsideEventMapper(change).of(setAside);
     }
     return toOtherEvent(command, journal);
@@ -302,7 +316,7 @@ public record CaseCommandHandler(CommandContext change) {
    * awaits confirmation.
    */
   private RecordAnswered.Answer answer(
-      Command.AnswerRecord answerRecord, PartnershipData.Journal journal) {
+      CorrectionCommand.AnswerRecord answerRecord, PartnershipData.Journal journal) {
     boolean confirms =
         answerRecord.answer() == RecordAnswered.Answer.RIGHT
             && KnownEntry.upTo(Instant.MAX, journal.entries()).stream()
@@ -319,43 +333,43 @@ public record CaseCommandHandler(CommandContext change) {
     return confirms ? RecordAnswered.Answer.CONFIRMED : answerRecord.answer();
   }
 
-  private JournalEvent toOtherEvent(Command.OnCase command, PartnershipData.Journal journal) {
-    if (command instanceof Command.OpenReview openReview) {
+  private JournalEvent toOtherEvent(CaseCommand command, PartnershipData.Journal journal) {
+    if (command instanceof ReviewCommand.OpenReview openReview) {
       long reviews =
           journal.entries().stream()
-              .filter(e -> e.what() instanceof JournalEvent.ReviewOpened)
+              .filter(e -> e.what() instanceof ReviewEvent.ReviewOpened)
               .count();
-      return new JournalEvent.ReviewOpened(
+      return new ReviewEvent.ReviewOpened(
           "review-" + (reviews + 1), openReview.type(), openReview.agency(), openReview.answers());
     }
-    if (command instanceof Command.PlanDay planDay) {
-      return new JournalEvent.DayPlanned(planDay.review(), planDay.step(), planDay.on());
+    if (command instanceof ProgressCommand.PlanDay planDay) {
+      return new ProgressEvent.DayPlanned(planDay.review(), planDay.step(), planDay.on());
     }
-    if (command instanceof Command.Extend extend) {
-      return new JournalEvent.Extended(
+    if (command instanceof ProgressCommand.Extend extend) {
+      return new ProgressEvent.Extended(
           extend.review(),
           extend.step(),
           extend.rule(),
           extend.until(),
           Map.of("reason", new Value.Text(extend.reason())));
     }
-    if (command instanceof Command.RaiseDisagreement raiseDisagreement) {
-      return new JournalEvent.DisagreementRaised(
+    if (command instanceof DecisionCommand.RaiseDisagreement raiseDisagreement) {
+      return new DecisionEvent.DisagreementRaised(
           raiseDisagreement.review(),
           raiseDisagreement.step(),
           Map.of("reason", new Value.Text(raiseDisagreement.reason())),
           Optional.empty());
     }
-    if (command instanceof Command.EscalateDisagreement escalateDisagreement) {
-      return new JournalEvent.DisagreementEscalated(
+    if (command instanceof DecisionCommand.EscalateDisagreement escalateDisagreement) {
+      return new DecisionEvent.DisagreementEscalated(
           escalateDisagreement.review(),
           escalateDisagreement.step(),
           escalateDisagreement.rung(),
           Map.of("reason", new Value.Text(escalateDisagreement.reason())),
           Optional.empty());
     }
-    if (command instanceof Command.SettleDisagreement settleDisagreement) {
-      return new JournalEvent.DisagreementSettled(
+    if (command instanceof DecisionCommand.SettleDisagreement settleDisagreement) {
+      return new DecisionEvent.DisagreementSettled(
           settleDisagreement.review(),
           settleDisagreement.step(),
           settleDisagreement.option(),
@@ -363,31 +377,31 @@ public record CaseCommandHandler(CommandContext change) {
           Optional.empty(),
           Optional.empty());
     }
-    if (command instanceof Command.NoteScrutiny noteScrutiny) {
-      return new JournalEvent.ScrutinyNoted(noteScrutiny.note(), text(noteScrutiny.text()));
+    if (command instanceof ScrutinyCommand.NoteScrutiny noteScrutiny) {
+      return new ScrutinyEvent.ScrutinyNoted(noteScrutiny.note(), text(noteScrutiny.text()));
     }
-    if (command instanceof Command.AnswerChallenge answerChallenge) {
-      return new JournalEvent.ChallengeAnswered(
+    if (command instanceof ScrutinyCommand.AnswerChallenge answerChallenge) {
+      return new ScrutinyEvent.ChallengeAnswered(
           answerChallenge.place(), text(answerChallenge.text()));
     }
-    if (command instanceof Command.AnswerRecord answerRecord) {
-      return new JournalEvent.RecordAnswered(
+    if (command instanceof CorrectionCommand.AnswerRecord answerRecord) {
+      return new CorrectionEvent.RecordAnswered(
           answerRecord.place(),
           answer(answerRecord, journal),
           answerRecord.text().map(CaseCommandHandler::text).orElse(Map.of()));
     }
-    if (command instanceof Command.Agree agree) {
+    if (command instanceof DecisionCommand.Agree agree) {
       Map<String, Value> answers = new HashMap<>(agree.answers());
       agree.reason().ifPresent(reason -> answers.put("reason", new Value.Text(reason)));
-      return new JournalEvent.Agreed(
+      return new DecisionEvent.Agreed(
           agree.review(), agree.step(), agree.act(), agree.to(), agree.until(), answers);
     }
-    Command.Correct correct = (Command.Correct) command;
-    return new JournalEvent.Corrected(
+    CorrectionCommand.Correct correct = (CorrectionCommand.Correct) command;
+    return new CorrectionEvent.Corrected(
         correct.place(), correct.field(), Map.of(correct.field(), correct.value()));
   }
 
   private static Map<String, Value> text(String text) {
-    return Map.of(JournalEvent.ScrutinyNoted.TEXT, new Value.Text(text));
+    return Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text(text));
   }
 }

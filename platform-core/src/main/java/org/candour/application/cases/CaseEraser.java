@@ -1,7 +1,7 @@
 package org.candour.application.cases;
 
 import java.util.List;
-import org.candour.application.command.Command;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
@@ -19,7 +19,7 @@ import org.candour.engine.assessment.CaseFile;
 record CaseEraser(CaseCommandHandler cases) {
 
   CaseCommandHandler.UpdatedCase erase(
-      CaseRow row, PartnershipData.Journal journal, Command.Erase erase) {
+      CaseRow row, PartnershipData.Journal journal, ErasureCommand.Erase erase) {
     return erase(row, journal, List.of(PersonalValueEraser.toEvent(erase, journal.entries())));
   }
 

@@ -2,9 +2,10 @@ package org.candour.application.cases;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.journal.JournalReader;
 import org.candour.application.request.CommandRunner;
@@ -19,7 +20,8 @@ import org.candour.application.store.ReadKind;
 public record CaseService(CommandRunner runner, QueryRunner queries) {
 
   /** Makes a referral, which creates a case with its first review. */
-  public Outcome<CaseView> refer(TenantUser who, Command.Refer command, CommandOptions terms) {
+  public Outcome<CaseView> refer(
+      TenantUser who, ReferralCommand.Refer command, CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -31,7 +33,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
 
   /** Executes a command on a case. */
   public Outcome<CaseView> execute(
-      TenantUser who, String reference, Command.OnCase command, CommandOptions terms) {
+      TenantUser who, String reference, CaseCommand command, CommandOptions terms) {
     return runner.write(
         who,
         command,

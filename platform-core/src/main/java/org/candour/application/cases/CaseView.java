@@ -9,7 +9,7 @@ import org.candour.application.request.Caller;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
@@ -127,7 +127,7 @@ public record CaseView(
   /** Returns the date the case was erased at the end of its retention period, if it was. */
   public Optional<LocalDate> erased() {
     return history.stream()
-        .filter(entry -> entry.what() instanceof JournalEvent.RetentionEnded)
+        .filter(entry -> entry.what() instanceof RetentionEvent.RetentionEnded)
         .findFirst()
         .map(entry -> entry.stamp().happened().day());
   }

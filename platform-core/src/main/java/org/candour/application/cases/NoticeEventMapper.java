@@ -3,21 +3,21 @@ package org.candour.application.cases;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
 import org.candour.application.mail.NoticeQueries;
 import org.candour.application.mail.NoticeView;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseRow;
-import org.candour.domain.journal.JournalEvent.NoticeSent;
+import org.candour.domain.journal.ProgressEvent.NoticeSent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 
 /** Builds the event for sending a notice, resolving its recipients at that time. */
 record NoticeEventMapper(CommandContext change, CaseRow row) {
 
-  NoticeSent of(Command.SendNotice sendNotice) {
+  NoticeSent of(ProgressCommand.SendNotice sendNotice) {
     Optional<NoticeView> notice =
         change
             .request()

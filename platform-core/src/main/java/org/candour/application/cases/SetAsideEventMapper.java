@@ -2,13 +2,13 @@ package org.candour.application.cases;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.CaseSetAside;
+import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -19,7 +19,7 @@ import org.candour.domain.rule.Reason;
  */
 record SetAsideEventMapper(CommandContext change) {
 
-  CaseSetAside of(Command.SetAside setAside) {
+  CaseSetAside of(ReviewCommand.SetAside setAside) {
     return new CaseSetAside(
         setAside.instead().map(this::reference),
         Map.of("reason", new Value.Text(setAside.reason())));

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.journal.DraftRedaction;
@@ -16,7 +16,7 @@ import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.ReadKind;
-import org.candour.domain.journal.JournalEvent.Erasure;
+import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.rule.Reason;
 
 /** Lists, previews and erases stored data. Only the business unit finds anything here. */
@@ -35,7 +35,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
 
   /** The same for answers that are named by their entry and field. */
   public Optional<ErasureImpact> preview(
-      TenantUser who, ErasureScope scope, Command.Erase command) {
+      TenantUser who, ErasureScope scope, ErasureCommand.Erase command) {
     return read(
         who,
         scope,
@@ -74,7 +74,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
 
   /** Erases all of the items or none. Returns what is left. */
   public Outcome<StoredData> erase(
-      TenantUser who, ErasureScope scope, Command.EraseItems command, CommandOptions terms) {
+      TenantUser who, ErasureScope scope, ErasureCommand.EraseItems command, CommandOptions terms) {
     return runner.write(
         who,
         command,

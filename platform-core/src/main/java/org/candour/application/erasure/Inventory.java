@@ -6,8 +6,8 @@ import java.util.Set;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.application.store.returns.ReturnKey;
+import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.Erasure;
 import org.candour.domain.journal.JournalSubject;
 
 /**

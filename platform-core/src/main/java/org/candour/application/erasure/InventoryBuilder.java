@@ -28,11 +28,15 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.DutyEvent;
+import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Erasure;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -157,7 +161,7 @@ record InventoryBuilder(RequestContext request) {
     }
     Map<String, String> caseByItem = new HashMap<>();
     for (JournalEntry entry : entries) {
-      if (entry.what() instanceof JournalEvent.ItemListed item) {
+      if (entry.what() instanceof AgendaEvent.ItemListed item) {
         caseByItem.put(item.item(), item.caseId());
       }
     }
@@ -199,21 +203,21 @@ record InventoryBuilder(RequestContext request) {
   }
 
   private String meetingLabel(JournalEvent event, String field, Map<String, String> caseByItem) {
-    if (event instanceof JournalEvent.MinutesSent) {
+    if (event instanceof MinutesEvent.MinutesSent) {
       return "Minutes sent to the chair: " + partName(field, caseByItem);
     }
-    if (event instanceof JournalEvent.MinutesAnswered) {
+    if (event instanceof MinutesEvent.MinutesAnswered) {
       return "The chair’s comment on the minutes";
     }
     return bodyLabel(event, field);
   }
 
   private String bodyLabel(JournalEvent event, String field) {
-    if (event instanceof JournalEvent.DutyDone done) {
+    if (event instanceof DutyEvent.DutyDone done) {
       RecurringDuty duty = request.caller().framework().duties().get(done.duty());
       return (duty == null ? humanise(done.duty()) : duty.name()) + ": " + fieldName(field);
     }
-    if (event instanceof JournalEvent.ValuesErased) {
+    if (event instanceof ErasureEvent.ValuesErased) {
       return "Reason for an erasure";
     }
     return humanise(StoredNames.of(event.getClass())) + ": " + fieldName(field);

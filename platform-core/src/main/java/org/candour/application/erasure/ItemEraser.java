@@ -18,11 +18,11 @@ import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
 import org.candour.application.store.returns.DraftAnswerRow;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Erasure;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
@@ -51,7 +51,7 @@ record ItemEraser(CommandContext change, ErasureScope scope) {
       }
     }
     Map<String, Value> answers = new HashMap<>();
-    answers.put(JournalEvent.OfRecord.REASON, new Value.Text(reason));
+    answers.put(RetentionEvent.REASON, new Value.Text(reason));
     if (drafts > 0) {
       answers.put(ValuesErased.DRAFTS, new Value.Whole(drafts));
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.FileCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingFiles;
@@ -17,9 +17,9 @@ import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.FileAttached;
-import org.candour.domain.journal.JournalEvent.MeetingFileAttached;
+import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.engine.Engine;
 
@@ -68,10 +68,11 @@ record AttachFileHandler(
         before -> new Outcome.Done<>(Optional.empty()));
   }
 
-  private Command.AttachFile command(UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+  private FileCommand.AttachFile command(
+      UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
     Optional<ReviewStepKey> of =
         where instanceof AttachmentTarget.InCase inCase ? inCase.of() : Optional.empty();
-    return new Command.AttachFile(
+    return new FileCommand.AttachFile(
         of.map(ReviewStepKey::review),
         of.map(ReviewStepKey::step),
         where instanceof AttachmentTarget.InCase otherInCase

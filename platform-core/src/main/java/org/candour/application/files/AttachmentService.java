@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingFiles;
@@ -234,8 +234,9 @@ public class AttachmentService {
    */
   public Outcome<FilesView> erase(
       TenantUser who, AttachmentTarget where, long place, String reason, CommandOptions terms) {
-    Command.Erase erase =
-        new Command.Erase(List.of(new Command.Erase.Answer(place, AttachedFile.NAME)), reason);
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(place, AttachedFile.NAME)), reason);
     Outcome<?> outcome =
         where instanceof AttachmentTarget.AtMeeting atMeeting
             ? new MeetingService(runner, queries)

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.candour.application.store.files.FileRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.FileAttached;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.engine.validation.KnownEntry;
 

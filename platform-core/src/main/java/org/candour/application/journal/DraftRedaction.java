@@ -18,10 +18,12 @@ import org.candour.application.store.returns.DraftAnswerRow;
 import org.candour.application.store.returns.ReturnApprovalRow;
 import org.candour.application.store.returns.ReturnKey;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Erasure;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
@@ -97,7 +99,7 @@ public final class DraftRedaction {
     return erased.stream()
         .flatMap(
             answer ->
-                answer.event() instanceof JournalEvent.MinutesSent sent
+                answer.event() instanceof MinutesEvent.MinutesSent sent
                     ? tx.erasures().draftMinutes(p, sent.meeting()).stream()
                         .filter(row -> row.part().equals(answer.field()))
                     : Stream.empty())
@@ -136,7 +138,7 @@ public final class DraftRedaction {
     return erased.stream()
         .anyMatch(
             original ->
-                original.event() instanceof JournalEvent.StepDone sent
+                original.event() instanceof ProgressEvent.StepDone sent
                     && sent.agency().equals(Optional.of(draft.agency()))
                     && original.field().equals(field)
                     && original.value().equals(answer));

@@ -22,14 +22,17 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.SealedTypes;
 import org.candour.application.command.StoredNames;
 import org.candour.domain.body.ChairTurn;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryContent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.tenancy.PersonId;
 
@@ -112,9 +115,9 @@ public final class JournalFormat {
             .addMixIn(Value.Personal.class, PersonalValueMixin.class)
             .addMixIn(PersonId.class, PersonIdMixin.class)
             .addMixIn(Sitting.class, SittingMixin.class)
-            .addMixIn(JournalEvent.EndorsementGiven.class, EndorsementMixin.class)
-            .addMixIn(JournalEvent.StepDone.class, StepDoneMixin.class)
-            .addMixIn(Command.NamePerson.class, NamePersonMixin.class)
+            .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
+            .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
+            .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .build();
     subtypes(mapper, JournalEvent.class);
     subtypes(mapper, Value.class);
@@ -123,7 +126,7 @@ public final class JournalFormat {
   }
 
   private static void subtypes(ObjectMapper mapper, Class<?> family) {
-    for (Class<?> type : family.getPermittedSubclasses()) {
+    for (Class<?> type : SealedTypes.leaves(family).toList()) {
       mapper.registerSubtypes(new NamedType(type, StoredNames.of(type)));
     }
   }

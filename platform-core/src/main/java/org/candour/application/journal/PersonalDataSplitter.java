@@ -18,7 +18,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.proof.ByteString;
 
 /**

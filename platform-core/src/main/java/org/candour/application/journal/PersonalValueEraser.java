@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.store.Store;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Erasure;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -25,7 +26,7 @@ import org.candour.domain.tenancy.PartnershipId;
 public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
 
   /** Builds the erasure event for a command against the given entries. */
-  public static ValuesErased toEvent(Command.Erase erase, List<JournalEntry> journal) {
+  public static ValuesErased toEvent(ErasureCommand.Erase erase, List<JournalEntry> journal) {
     return new ValuesErased(
         erase.values().stream()
             .flatMap(answer -> expand(answer, journal))
@@ -39,8 +40,8 @@ public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
    * Expands either field of a file to both name and hash, because they are erased together with the
    * content.
    */
-  private static Stream<Command.Erase.Answer> expand(
-      Command.Erase.Answer answer, List<JournalEntry> journal) {
+  private static Stream<ErasureCommand.Erase.Answer> expand(
+      ErasureCommand.Erase.Answer answer, List<JournalEntry> journal) {
     return journal.stream()
         .filter(e -> e.place() == answer.place() && e.what().attachedFile().isPresent())
         .findFirst()
@@ -48,12 +49,12 @@ public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
         .map(
             e ->
                 Stream.of(AttachedFile.NAME, AttachedFile.HASH)
-                    .map(field -> new Command.Erase.Answer(answer.place(), field)))
+                    .map(field -> new ErasureCommand.Erase.Answer(answer.place(), field)))
         .orElseGet(() -> Stream.of(answer));
   }
 
   /** Leaves the id empty if there is no such value, so that validation refuses it by field name. */
-  private static Erasure erasure(Command.Erase.Answer answer, List<JournalEntry> journal) {
+  private static Erasure erasure(ErasureCommand.Erase.Answer answer, List<JournalEntry> journal) {
     Optional<Value> value =
         journal.stream()
             .filter(e -> e.place() == answer.place())
@@ -98,7 +99,7 @@ public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
   }
 
   private static boolean endsCase(JournalEvent event) {
-    return event instanceof JournalEvent.RetentionEnded ended
+    return event instanceof RetentionEvent.RetentionEnded ended
         && ended.meeting().isEmpty()
         && ended.person().isEmpty();
   }

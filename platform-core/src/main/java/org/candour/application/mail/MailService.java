@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MailCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandContext;
@@ -34,20 +34,20 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Changes the caller's email preference or retries a failed email. */
-  public Outcome<MailView> execute(TenantUser who, Command.OnMail command, CommandOptions terms) {
+  public Outcome<MailView> execute(TenantUser who, MailCommand command, CommandOptions terms) {
     return runner.write(
         who,
         command,
         terms,
         Optional.empty(),
         change -> {
-          if (command instanceof Command.ChooseMail chooseMail) {
+          if (command instanceof MailCommand.ChooseMail chooseMail) {
             change
                 .tx()
                 .outbox()
                 .setDailyDigest(who.partnership(), who.person(), chooseMail.daily());
           } else {
-            retry(change, (Command.SendAgain) command);
+            retry(change, (MailCommand.SendAgain) command);
           }
           return new CommandRunner.Written<>(new MailViewBuilder(change.request()).view(), "mail");
         },
@@ -73,7 +73,7 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
     }
   }
 
-  private static void retry(CommandContext change, Command.SendAgain sendAgain) {
+  private static void retry(CommandContext change, MailCommand.SendAgain sendAgain) {
     if (!change.caller().runs()) {
       throw new RollbackException(
           new Outcome.Refused<>(

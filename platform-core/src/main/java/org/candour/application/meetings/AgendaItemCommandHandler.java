@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
@@ -14,9 +14,12 @@ import org.candour.application.store.Ids;
 import org.candour.application.store.MeetingItemRow;
 import org.candour.application.store.MeetingRow;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
@@ -41,7 +44,7 @@ record AgendaItemCommandHandler(
     BodyFile bodyFile,
     PartnershipData.Journal journal) {
 
-  PartnershipData.Journal list(Command.ListItem listItem) {
+  PartnershipData.Journal list(AgendaCommand.ListItem listItem) {
     RequestContext.OpenedCase opened = work.cases().find(listItem.reference());
     CaseRow row = opened.row();
     // Listing a review makes the body's members its readers, so only a reader may list it.
@@ -55,10 +58,10 @@ record AgendaItemCommandHandler(
     }
     String item = Ids.next(work.now());
     JournalEvent listed =
-        new JournalEvent.ItemListed(
+        new AgendaEvent.ItemListed(
             standing.meeting(), item, row.id(), listItem.review(), listItem.step());
     JournalEvent planned =
-        new JournalEvent.SittingPlanned(
+        new ProgressEvent.SittingPlanned(
             listItem.review(),
             listItem.step(),
             work.body(),
@@ -125,11 +128,11 @@ record AgendaItemCommandHandler(
     return standing.item(item).orElseThrow(MeetingCommandHandler::noSuchItem);
   }
 
-  PartnershipData.Journal invite(Command.Invite invite) {
+  PartnershipData.Journal invite(AgendaCommand.Invite invite) {
     ItemStanding item = item(invite.item());
     work.change().requireKnownPerson(invite.person());
     JournalEvent invited =
-        new JournalEvent.Invited(standing.meeting(), item.item(), invite.person());
+        new AgendaEvent.Invited(standing.meeting(), item.item(), invite.person());
     PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, invited));
     work.tx()
         .meetings()
@@ -139,10 +142,10 @@ record AgendaItemCommandHandler(
     return after;
   }
 
-  PartnershipData.Journal endInvitation(Command.EndInvitation endInvitation) {
+  PartnershipData.Journal endInvitation(AgendaCommand.EndInvitation endInvitation) {
     ItemStanding item = item(endInvitation.item());
     JournalEvent ended =
-        new JournalEvent.InvitationEnded(standing.meeting(), item.item(), endInvitation.person());
+        new AgendaEvent.InvitationEnded(standing.meeting(), item.item(), endInvitation.person());
     PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, ended));
     work.tx()
         .meetings()
@@ -173,24 +176,24 @@ record AgendaItemCommandHandler(
   }
 
   /** Records the body's decision, or its settlement of a disagreement escalated to it. */
-  PartnershipData.Journal decide(Command.DecideItem decideItem) {
+  PartnershipData.Journal decide(AgendaCommand.DecideItem decideItem) {
     ItemStanding item = item(decideItem.item());
     CaseRow row = work.caseOf(item);
     PartnershipData.Journal ofCase = caseJournal(row);
     Optional<Sitting> sitting = Optional.of(sitting(item, journal).voting(decideItem.votes()));
     JournalEvent event =
         isEndorsement(item, row, ofCase)
-            ? new JournalEvent.EndorsementGiven(
+            ? new DecisionEvent.EndorsementGiven(
                 item.review(), item.step(), decideItem.option(), decideItem.answers(), sitting)
             : nextEscalationLevel(item, row, ofCase).isPresent()
-                ? new JournalEvent.DisagreementSettled(
+                ? new DecisionEvent.DisagreementSettled(
                     item.review(),
                     item.step(),
                     decideItem.option(),
                     decideItem.answers(),
                     sitting,
                     decideItem.adopts())
-                : new JournalEvent.DecisionMade(
+                : new DecisionEvent.DecisionMade(
                     item.review(),
                     item.step(),
                     decideItem.option(),
@@ -218,7 +221,7 @@ record AgendaItemCommandHandler(
    * Records that the body cannot agree. This raises a disagreement, or escalates the one that it
    * was considering.
    */
-  PartnershipData.Journal disagree(Command.DisagreeOnItem disagreeOnItem) {
+  PartnershipData.Journal disagree(AgendaCommand.DisagreeOnItem disagreeOnItem) {
     ItemStanding item = item(disagreeOnItem.item());
     CaseRow row = work.caseOf(item);
     PartnershipData.Journal ofCase = caseJournal(row);
@@ -228,11 +231,11 @@ record AgendaItemCommandHandler(
         nextEscalationLevel(item, row, ofCase)
             .<JournalEvent>map(
                 rung ->
-                    new JournalEvent.DisagreementEscalated(
+                    new DecisionEvent.DisagreementEscalated(
                         item.review(), item.step(), rung, reason, sitting))
             .orElseGet(
                 () ->
-                    new JournalEvent.DisagreementRaised(
+                    new DecisionEvent.DisagreementRaised(
                         item.review(), item.step(), reason, sitting));
     return conclude(row, ofCase, goesUp, "disagreement", item);
   }
@@ -265,8 +268,7 @@ record AgendaItemCommandHandler(
       JournalEvent inCase,
       String option,
       ItemStanding item) {
-    JournalEvent concluded =
-        new JournalEvent.ItemConcluded(standing.meeting(), item.item(), option);
+    JournalEvent concluded = new AgendaEvent.ItemConcluded(standing.meeting(), item.item(), option);
     List<JournalEntry> inBody = work.accept(bodyFile, journal, concluded);
     PartnershipData.Journal after = appendToBoth(row, ofCase, inCase, journal, inBody);
     work.tx()

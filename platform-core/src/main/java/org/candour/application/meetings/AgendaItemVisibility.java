@@ -4,7 +4,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.request.RequestContext;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -37,25 +40,25 @@ record AgendaItemVisibility(RequestContext request) {
 
   /** Returns the meeting that an event in a body's journal refers to. */
   static Optional<String> meeting(JournalEvent event) {
-    if (event instanceof JournalEvent.MeetingCalled meetingCalled) {
+    if (event instanceof MeetingEvent.MeetingCalled meetingCalled) {
       return Optional.of(meetingCalled.meeting());
     }
-    if (event instanceof JournalEvent.MeetingMoved meetingMoved) {
+    if (event instanceof MeetingEvent.MeetingMoved meetingMoved) {
       return Optional.of(meetingMoved.meeting());
     }
-    if (event instanceof JournalEvent.MeetingCalledOff meetingCalledOff) {
+    if (event instanceof MeetingEvent.MeetingCalledOff meetingCalledOff) {
       return Optional.of(meetingCalledOff.meeting());
     }
-    if (event instanceof JournalEvent.MeetingFileAttached meetingFileAttached) {
+    if (event instanceof MeetingEvent.MeetingFileAttached meetingFileAttached) {
       return Optional.of(meetingFileAttached.meeting());
     }
-    if (event instanceof JournalEvent.Arrived arrived) {
+    if (event instanceof AttendanceEvent.Arrived arrived) {
       return Optional.of(arrived.meeting());
     }
-    if (event instanceof JournalEvent.Departed departed) {
+    if (event instanceof AttendanceEvent.Departed departed) {
       return Optional.of(departed.meeting());
     }
-    return event instanceof JournalEvent.ChairTaken chairTaken
+    return event instanceof AttendanceEvent.ChairTaken chairTaken
         ? Optional.of(chairTaken.meeting())
         : of(event).map(ItemRef::meeting);
   }
@@ -68,19 +71,19 @@ record AgendaItemVisibility(RequestContext request) {
   private record ItemRef(String meeting, String item) {}
 
   private static Optional<ItemRef> of(JournalEvent event) {
-    if (event instanceof JournalEvent.ItemListed itemListed) {
+    if (event instanceof AgendaEvent.ItemListed itemListed) {
       return Optional.of(new ItemRef(itemListed.meeting(), itemListed.item()));
     }
-    if (event instanceof JournalEvent.InterestDeclared interestDeclared) {
+    if (event instanceof AgendaEvent.InterestDeclared interestDeclared) {
       return Optional.of(new ItemRef(interestDeclared.meeting(), interestDeclared.item()));
     }
-    if (event instanceof JournalEvent.Invited invited) {
+    if (event instanceof AgendaEvent.Invited invited) {
       return Optional.of(new ItemRef(invited.meeting(), invited.item()));
     }
-    if (event instanceof JournalEvent.InvitationEnded invitationEnded) {
+    if (event instanceof AgendaEvent.InvitationEnded invitationEnded) {
       return Optional.of(new ItemRef(invitationEnded.meeting(), invitationEnded.item()));
     }
-    return event instanceof JournalEvent.ItemConcluded itemConcluded
+    return event instanceof AgendaEvent.ItemConcluded itemConcluded
         ? Optional.of(new ItemRef(itemConcluded.meeting(), itemConcluded.item()))
         : Optional.empty();
   }

@@ -7,17 +7,23 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AttendanceCommand;
+import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseRow;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AgendaEvent.ItemConcluded;
+import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.ItemConcluded;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -33,10 +39,10 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
  */
 record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
 
-  private JournalEvent toEvent(Command.OnMeeting command) {
-    if (command instanceof Command.Arrive arrive) {
+  private JournalEvent toEvent(MeetingCommand command) {
+    if (command instanceof AttendanceCommand.Arrive arrive) {
       work.change().requireKnownPerson(arrive.person());
-      return new JournalEvent.Arrived(
+      return new AttendanceEvent.Arrived(
           meeting,
           arrive.person(),
           agency(arrive.person()),
@@ -44,22 +50,24 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
           arrive.as(),
           arrive.mode());
     }
-    if (command instanceof Command.Depart depart) {
-      return new JournalEvent.Departed(meeting, depart.person());
+    if (command instanceof AttendanceCommand.Depart depart) {
+      return new AttendanceEvent.Departed(meeting, depart.person());
     }
-    if (command instanceof Command.TakeChair takeChair) {
-      return new JournalEvent.ChairTaken(meeting, takeChair.person());
+    if (command instanceof AttendanceCommand.TakeChair takeChair) {
+      return new AttendanceEvent.ChairTaken(meeting, takeChair.person());
     }
-    Command.DeclareInterest declareInterest = (Command.DeclareInterest) command;
+    AgendaCommand.DeclareInterest declareInterest = (AgendaCommand.DeclareInterest) command;
     work.change().requireKnownPerson(declareInterest.person());
-    return new JournalEvent.InterestDeclared(
+    return new AgendaEvent.InterestDeclared(
         meeting, declareInterest.item(), declareInterest.person());
   }
 
   /** Changes how a person attends by recording a departure and a new arrival in one transaction. */
   PartnershipData.Journal changeAttendance(
-      Command.AttendOtherwise attendOtherwise, BodyFile bodyFile, PartnershipData.Journal journal) {
-    JournalEvent left = toEvent(new Command.Depart(attendOtherwise.as().person()));
+      AttendanceCommand.AttendOtherwise attendOtherwise,
+      BodyFile bodyFile,
+      PartnershipData.Journal journal) {
+    JournalEvent left = toEvent(new AttendanceCommand.Depart(attendOtherwise.as().person()));
     PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, left));
     BodyFile without = work.bodyFile(after, Optional.of(meeting));
     EventTime happened = work.change().happened();
@@ -79,7 +87,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
    * decision depends on it.
    */
   PartnershipData.Journal correct(
-      Command.CorrectAttendance correctAttendance,
+      AttendanceCommand.CorrectAttendance correctAttendance,
       BodyFile bodyFile,
       PartnershipData.Journal journal) {
     JournalEvent withdrawn =
@@ -96,11 +104,11 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
    * already been concluded, that item's case is updated.
    */
   PartnershipData.Journal record(
-      Command.OnMeeting command, BodyFile bodyFile, PartnershipData.Journal journal) {
+      MeetingCommand command, BodyFile bodyFile, PartnershipData.Journal journal) {
     JournalEvent event = toEvent(command);
     EventTime happened = work.change().happened();
     List<JournalEntry> inBody = work.accept(bodyFile, journal, event);
-    if (event instanceof JournalEvent.InterestDeclared interest) {
+    if (event instanceof AgendaEvent.InterestDeclared interest) {
       declareConflict(interest, bodyFile);
       return updateCases(
           work.append(journal, inBody),
@@ -120,7 +128,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
    * other than a chair declares it for another person, or when it concerns the last member of the
    * business unit with access.
    */
-  private void declareConflict(JournalEvent.InterestDeclared interest, BodyFile bodyFile) {
+  private void declareConflict(AgendaEvent.InterestDeclared interest, BodyFile bodyFile) {
     Engine.assess(bodyFile, meeting, work.now())
         .flatMap(standing -> standing.item(interest.item()))
         .ifPresent(
@@ -132,7 +140,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
                     .appendIfAccepted(
                         row,
                         file.journal(),
-                        List.of(new JournalEvent.ConflictDeclared(interest.person(), Map.of())));
+                        List.of(new AccessEvent.ConflictDeclared(interest.person(), Map.of())));
               }
             });
   }
@@ -200,7 +208,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
   private void updateCase(ItemStanding item, PartnershipData.Journal after) {
     CaseRow row = work.caseOf(item);
     JournalEvent told =
-        new JournalEvent.AttendanceCorrected(
+        new DecisionEvent.AttendanceCorrected(
             item.review(),
             item.step(),
             work.body(),

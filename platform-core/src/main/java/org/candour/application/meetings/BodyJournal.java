@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
+import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 
@@ -28,7 +29,7 @@ public record BodyJournal(CommandContext change, String body) {
   }
 
   /** Erases single values. A value about a case needs access to that case, and no hold on it. */
-  public void eraseValues(JournalEvent.ValuesErased erasure) {
+  public void eraseValues(ErasureEvent.ValuesErased erasure) {
     MeetingCommandHandler entries = new MeetingCommandHandler(new CaseCommandHandler(change), body);
     entries.eraseValues(entries.journal(), erasure);
   }

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.ChallengeAnswered;
-import org.candour.domain.journal.JournalEvent.ScrutinyNoted;
+import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.validation.KnownEntry;
 

@@ -8,6 +8,8 @@ import java.util.function.BiFunction;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.DutyCommand;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.Caller;
@@ -18,6 +20,8 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.ReadKind;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.engine.meetings.BodyFile;
@@ -52,35 +56,35 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
 
   /** Records that a duty was done. */
   public Outcome<BodyView> recordDone(
-      TenantUser who, Command.DoDuty command, CommandOptions terms) {
+      TenantUser who, DutyCommand.DoDuty command, CommandOptions terms) {
     Map<String, Value> answers = new HashMap<>();
-    command.note().ifPresent(note -> answers.put(JournalEvent.DutyDone.NOTE, new Value.Text(note)));
+    command.note().ifPresent(note -> answers.put(DutyEvent.DutyDone.NOTE, new Value.Text(note)));
     return write(
         who,
         command,
         command.duty(),
         terms,
-        appending(new JournalEvent.DutyDone(command.duty(), answers)));
+        appending(new DutyEvent.DutyDone(command.duty(), answers)));
   }
 
   /** Withdraws the record that a duty was done. */
   public Outcome<BodyView> withdraw(
-      TenantUser who, Command.TakeBackDuty command, CommandOptions terms) {
+      TenantUser who, DutyCommand.TakeBackDuty command, CommandOptions terms) {
     return write(
         who,
         command,
         command.duty(),
         terms,
         appending(
-            new JournalEvent.Corrected(
+            new CorrectionEvent.Corrected(
                 command.place(),
-                JournalEvent.Corrected.WITHDRAWN,
-                Map.of(JournalEvent.Corrected.WITHDRAWN, new Value.YesNo(true)))));
+                CorrectionEvent.Corrected.WITHDRAWN,
+                Map.of(CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)))));
   }
 
   /** Irreversibly erases the note recorded with a completed duty. */
   public Outcome<BodyView> erase(
-      TenantUser who, String duty, Command.Erase command, CommandOptions terms) {
+      TenantUser who, String duty, ErasureCommand.Erase command, CommandOptions terms) {
     return write(who, command, duty, terms, (entries, journal) -> entries.erase(journal, command));
   }
 

@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AttendanceCommand;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.MeetingInvitationNotifier;
@@ -21,10 +25,11 @@ import org.candour.application.store.MeetingRow;
 import org.candour.application.store.Store;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.EventTime;
@@ -76,7 +81,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
         accept(
             bodyFile(journal, Optional.empty()),
             journal,
-            new JournalEvent.MeetingCalled(meeting, startsAt, mode));
+            new MeetingEvent.MeetingCalled(meeting, startsAt, mode));
     PartnershipData.Journal after = append(journal, entries);
     tx().meetings()
         .upsert(partnership(), new MeetingRow(body, meeting, startsAt.start(), "called", 0));
@@ -105,7 +110,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
   }
 
   /** Erases the values if the engine accepts the command, and returns the reloaded journal. */
-  PartnershipData.Journal erase(PartnershipData.Journal journal, Command.Erase erase) {
+  PartnershipData.Journal erase(PartnershipData.Journal journal, ErasureCommand.Erase erase) {
     return eraseValues(journal, PersonalValueEraser.toEvent(erase, journal.entries()));
   }
 
@@ -141,8 +146,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     return journal();
   }
 
-  UpdatedMeeting handle(
-      String meeting, PartnershipData.Journal journal, Command.OnMeeting command) {
+  UpdatedMeeting handle(String meeting, PartnershipData.Journal journal, MeetingCommand command) {
     BodyFile bodyFile = bodyFile(journal, Optional.of(meeting));
     MeetingStatus standing =
         Engine.assess(bodyFile, meeting, asOf())
@@ -154,50 +158,50 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     item(command)
         .map(id -> standing.item(id).orElseThrow(MeetingCommandHandler::noSuchItem))
         .ifPresent(item -> requireItemAccess(item, standing, command));
-    if (command instanceof Command.Erase erase) {
+    if (command instanceof ErasureCommand.Erase erase) {
       return new UpdatedMeeting(erase(journal, erase), meeting);
     }
-    if (command instanceof Command.MoveMeeting moveMeeting) {
+    if (command instanceof ScheduleCommand.MoveMeeting moveMeeting) {
       return new UpdatedMeeting(changes.move(moveMeeting), meeting);
     }
-    if (command instanceof Command.CallOffMeeting callOffMeeting) {
+    if (command instanceof ScheduleCommand.CallOffMeeting callOffMeeting) {
       return new UpdatedMeeting(changes.callOff(callOffMeeting), meeting);
     }
-    if (command instanceof Command.LinkMeeting linkMeeting) {
+    if (command instanceof ScheduleCommand.LinkMeeting linkMeeting) {
       return new UpdatedMeeting(setLink(linkMeeting, bodyFile, journal, meeting), meeting);
     }
-    if (command instanceof Command.AnswerInvitation answerInvitation) {
+    if (command instanceof ScheduleCommand.AnswerInvitation answerInvitation) {
       return new UpdatedMeeting(
           recordResponse(answerInvitation, bodyFile, journal, meeting), meeting);
     }
-    if (command instanceof Command.Invite invite) {
+    if (command instanceof AgendaCommand.Invite invite) {
       return new UpdatedMeeting(items.invite(invite), meeting);
     }
-    if (command instanceof Command.EndInvitation endInvitation) {
+    if (command instanceof AgendaCommand.EndInvitation endInvitation) {
       return new UpdatedMeeting(items.endInvitation(endInvitation), meeting);
     }
-    if (command instanceof Command.ListItem listItem) {
+    if (command instanceof AgendaCommand.ListItem listItem) {
       return new UpdatedMeeting(items.list(listItem), meeting);
     }
-    if (command instanceof Command.DecideItem decideItem) {
+    if (command instanceof AgendaCommand.DecideItem decideItem) {
       return new UpdatedMeeting(items.decide(decideItem), meeting);
     }
-    if (command instanceof Command.DisagreeOnItem disagreeOnItem) {
+    if (command instanceof AgendaCommand.DisagreeOnItem disagreeOnItem) {
       return new UpdatedMeeting(items.disagree(disagreeOnItem), meeting);
     }
-    if (command instanceof Command.AttendOtherwise attendOtherwise) {
+    if (command instanceof AttendanceCommand.AttendOtherwise attendOtherwise) {
       return new UpdatedMeeting(
           attendance.changeAttendance(attendOtherwise, bodyFile, journal), meeting);
     }
     return new UpdatedMeeting(
-        command instanceof Command.CorrectAttendance correctAttendance
+        command instanceof AttendanceCommand.CorrectAttendance correctAttendance
             ? attendance.correct(correctAttendance, bodyFile, journal)
             : attendance.record(command, bodyFile, journal),
         meeting);
   }
 
   private PartnershipData.Journal setLink(
-      Command.LinkMeeting linkMeeting,
+      ScheduleCommand.LinkMeeting linkMeeting,
       BodyFile bodyFile,
       PartnershipData.Journal journal,
       String meeting) {
@@ -206,7 +210,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
             ? new Value.NotKnown()
             : new Value.Text(linkMeeting.link().strip());
     JournalEvent linked =
-        new JournalEvent.MeetingLinked(meeting, Map.of(JournalEvent.MeetingLinked.LINK, link));
+        new MeetingEvent.MeetingLinked(meeting, Map.of(MeetingEvent.MeetingLinked.LINK, link));
     PartnershipData.Journal after = append(journal, accept(bodyFile, journal, linked));
     invitations().changed(body, meeting, after);
     return after;
@@ -214,13 +218,13 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
 
   /** Records the response. A deputy attending instead is sent the invitation. */
   private PartnershipData.Journal recordResponse(
-      Command.AnswerInvitation answerInvitation,
+      ScheduleCommand.AnswerInvitation answerInvitation,
       BodyFile bodyFile,
       PartnershipData.Journal journal,
       String meeting) {
     change().requireKnownPerson(answerInvitation.person());
     JournalEvent answered =
-        new JournalEvent.MeetingAnswered(
+        new MeetingEvent.MeetingAnswered(
             meeting,
             answerInvitation.person(),
             answerInvitation.comes(),
@@ -231,20 +235,20 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     return after;
   }
 
-  private static Optional<String> item(Command.OnMeeting command) {
-    if (command instanceof Command.DecideItem decideItem) {
+  private static Optional<String> item(MeetingCommand command) {
+    if (command instanceof AgendaCommand.DecideItem decideItem) {
       return Optional.of(decideItem.item());
     }
-    if (command instanceof Command.DisagreeOnItem disagreeOnItem) {
+    if (command instanceof AgendaCommand.DisagreeOnItem disagreeOnItem) {
       return Optional.of(disagreeOnItem.item());
     }
-    if (command instanceof Command.Invite invite) {
+    if (command instanceof AgendaCommand.Invite invite) {
       return Optional.of(invite.item());
     }
-    if (command instanceof Command.EndInvitation endInvitation) {
+    if (command instanceof AgendaCommand.EndInvitation endInvitation) {
       return Optional.of(endInvitation.item());
     }
-    return command instanceof Command.DeclareInterest declareInterest
+    return command instanceof AgendaCommand.DeclareInterest declareInterest
         ? Optional.of(declareInterest.item())
         : Optional.empty();
   }
@@ -254,8 +258,8 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
    * to an item may declare an interest in it, and nothing else.
    */
   private void requireItemAccess(
-      ItemStanding item, MeetingStatus standing, Command.OnMeeting command) {
-    if (command instanceof Command.DeclareInterest
+      ItemStanding item, MeetingStatus standing, MeetingCommand command) {
+    if (command instanceof AgendaCommand.DeclareInterest
         && new AgendaItemVisibility(change().request()).isVisible(item, standing)) {
       return;
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
 import org.candour.application.request.RequestContext;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
@@ -20,7 +20,7 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
  */
 record MeetingDateAdvisor(RequestContext request) {
 
-  Map<LocalDate, List<String>> of(Assessment of, Command.ListItem item, Set<LocalDate> days) {
+  Map<LocalDate, List<String>> of(Assessment of, AgendaCommand.ListItem item, Set<LocalDate> days) {
     Map<LocalDate, List<String>> warningsByDay = new LinkedHashMap<>();
     for (LocalDate day : days) {
       List<String> warnings = new ArrayList<>(closed(day).toList());

@@ -10,8 +10,8 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.MeetingFileAttached;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
 
 /** Access to a meeting's files, for users who may see {@linkplain MeetingView#files its files}. */
 public record MeetingFiles(RequestContext request) {

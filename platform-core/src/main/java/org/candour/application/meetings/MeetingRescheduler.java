@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseRow;
@@ -18,6 +18,8 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
@@ -37,12 +39,12 @@ record MeetingRescheduler(
     BodyFile bodyFile,
     PartnershipData.Journal journal) {
 
-  PartnershipData.Journal move(Command.MoveMeeting moveMeeting) {
+  PartnershipData.Journal move(ScheduleCommand.MoveMeeting moveMeeting) {
     PartnershipData.Journal after =
         appendToAll(
-            new JournalEvent.MeetingMoved(standing.meeting(), moveMeeting.startsAt()),
+            new MeetingEvent.MeetingMoved(standing.meeting(), moveMeeting.startsAt()),
             item ->
-                new JournalEvent.SittingPlanned(
+                new ProgressEvent.SittingPlanned(
                     item.review(),
                     item.step(),
                     work.body(),
@@ -53,13 +55,13 @@ record MeetingRescheduler(
     return updateProjections(after, moveMeeting.startsAt(), "called");
   }
 
-  PartnershipData.Journal callOff(Command.CallOffMeeting callOffMeeting) {
+  PartnershipData.Journal callOff(ScheduleCommand.CallOffMeeting callOffMeeting) {
     PartnershipData.Journal after =
         appendToAll(
-            new JournalEvent.MeetingCalledOff(
+            new MeetingEvent.MeetingCalledOff(
                 standing.meeting(), Map.of("reason", new Value.Text(callOffMeeting.reason()))),
             item ->
-                new JournalEvent.SittingCalledOff(
+                new ProgressEvent.SittingCalledOff(
                     item.review(), item.step(), work.body(), standing.meeting(), item.item()));
     undecidedItems().forEach(this::noLongerListed);
     return updateProjections(after, standing.startsAt(), MeetingService.CALLED_OFF);

@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.NewMeetingCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandContext;
@@ -38,7 +40,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
       TenantUser who, String body, EventTime startsAt, MeetingMode mode, CommandOptions terms) {
     return runner.write(
         who,
-        new Command.CallMeeting(body, startsAt, mode),
+        new NewMeetingCommand.CallMeeting(body, startsAt, mode),
         terms,
         Optional.empty(),
         change -> toResult(change, body, entries(change, body).call(startsAt, mode)),
@@ -47,7 +49,10 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
 
   /** Calls a meeting and lists a case's decision on its agenda, atomically. */
   public Outcome<MeetingView> call(
-      TenantUser who, Command.CallMeeting calls, Command.ListItem item, CommandOptions terms) {
+      TenantUser who,
+      NewMeetingCommand.CallMeeting calls,
+      AgendaCommand.ListItem item,
+      CommandOptions terms) {
     return runner.write(
         who,
         calls,
@@ -65,11 +70,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
 
   /** Executes a command on a meeting. */
   public Outcome<MeetingView> execute(
-      TenantUser who,
-      String body,
-      String meeting,
-      Command.OnMeeting command,
-      CommandOptions terms) {
+      TenantUser who, String body, String meeting, MeetingCommand command, CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -116,7 +117,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
    * omitted.
    */
   public Map<LocalDate, List<String>> dateWarnings(
-      TenantUser who, Command.ListItem item, Set<LocalDate> days) {
+      TenantUser who, AgendaCommand.ListItem item, Set<LocalDate> days) {
     return queries
         .read(
             who,

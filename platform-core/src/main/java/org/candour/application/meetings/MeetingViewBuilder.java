@@ -24,9 +24,11 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -178,7 +180,7 @@ record MeetingViewBuilder(RequestContext request) {
   /** Returns whether the engine would accept a cancellation from the caller now. */
   private boolean mayChange(MeetingStatus standing, BodyFile bodyFile) {
     JournalEvent off =
-        new JournalEvent.MeetingCalledOff(
+        new MeetingEvent.MeetingCalledOff(
             standing.meeting(), Map.of("reason", new Value.Text("It is asked about.")));
     Proposal asked =
         new Proposal(
@@ -201,7 +203,7 @@ record MeetingViewBuilder(RequestContext request) {
         .map(
             item ->
                 standing.item(item).isPresent()
-                    && (!(entry.what() instanceof JournalEvent.ItemConcluded)
+                    && (!(entry.what() instanceof AgendaEvent.ItemConcluded)
                         || standing
                             .item(item)
                             .flatMap(ItemStanding::concluded)

@@ -22,9 +22,9 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.Occasion;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Corrected;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.tenancy.PartnershipId;
@@ -77,7 +77,7 @@ public record RecurringDutyCalculator(
             || duties.stream().anyMatch(duty -> mayDo(framework, by, duty));
     List<JournalEntry> visible =
         new BodyVisibility(by, member)
-            .history(journal.entries(), entry -> entry.what() instanceof JournalEvent.DutyDone);
+            .history(journal.entries(), entry -> entry.what() instanceof DutyEvent.DutyDone);
     return new BodyView(
         framework,
         body,
@@ -134,7 +134,7 @@ public record RecurringDutyCalculator(
             .map(event -> ((Corrected) event).place())
             .toList();
     return journal.stream()
-        .filter(e -> e.what() instanceof JournalEvent.DutyDone)
+        .filter(e -> e.what() instanceof DutyEvent.DutyDone)
         .filter(e -> (e.effective() && !takenBack.contains(e.place())) == counted)
         .sorted(Comparator.comparing(JournalEntry::place).reversed())
         .toList();

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.MinutesCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.MailKind;
@@ -19,11 +19,11 @@ import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.MinutesAnswered;
-import org.candour.domain.journal.JournalEvent.MinutesSent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
+import org.candour.domain.journal.MinutesEvent.MinutesSent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MinutesStatus.Submission;
@@ -41,13 +41,13 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
     return Ids.ofBody(body);
   }
 
-  void execute(Command.OnMinutes command) {
-    if (command instanceof Command.WriteMinutes writeMinutes) {
+  void execute(MinutesCommand command) {
+    if (command instanceof MinutesCommand.WriteMinutes writeMinutes) {
       write(writeMinutes);
-    } else if (command instanceof Command.SendMinutes sendMinutes) {
+    } else if (command instanceof MinutesCommand.SendMinutes sendMinutes) {
       send(sendMinutes);
     } else {
-      answer((Command.AnswerMinutes) command);
+      answer((MinutesCommand.AnswerMinutes) command);
     }
   }
 
@@ -63,7 +63,7 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
    * Saves a part with optimistic locking, so that a colleague's concurrent edit is never silently
    * overwritten.
    */
-  private void write(Command.WriteMinutes writeMinutes) {
+  private void write(MinutesCommand.WriteMinutes writeMinutes) {
     MinutesView view =
         views()
             .of(Optional.of(views().status().confirmed().size() + 1))
@@ -107,7 +107,7 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
   private void refuseIfCaseErased(String part) {
     for (JournalEntry entry :
         change.data().journal(JournalSubject.ofBody(body), subject()).entries()) {
-      if (entry.what() instanceof JournalEvent.ItemListed item
+      if (entry.what() instanceof AgendaEvent.ItemListed item
           && item.item().equals(part)
           && RetentionStatus.ended(
                   change.data().caseFile(item.caseId(), change.now()).journal().entries())
@@ -119,7 +119,7 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
     }
   }
 
-  private void send(Command.SendMinutes sendMinutes) {
+  private void send(MinutesCommand.SendMinutes sendMinutes) {
     MinutesGenerator today =
         MinutesGenerator.of(change.request(), body, meeting, Optional.empty())
             .orElseThrow(MinutesCommandHandler::notFound);
@@ -149,7 +149,7 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
     assignTo(Optional.of(chair), entry);
   }
 
-  private void answer(Command.AnswerMinutes answerMinutes) {
+  private void answer(MinutesCommand.AnswerMinutes answerMinutes) {
     Optional<Submission> sent =
         views().status().waiting().filter(waiting -> waiting.place() == answerMinutes.place());
     String hash =

@@ -15,11 +15,11 @@ import org.candour.application.store.Ids;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.MeetingCalled;
-import org.candour.domain.journal.JournalEvent.MeetingCalledOff;
-import org.candour.domain.journal.JournalEvent.MeetingMoved;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.MeetingEvent.MeetingCalled;
+import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
+import org.candour.domain.journal.MeetingEvent.MeetingMoved;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.Engine;
@@ -150,7 +150,7 @@ record MinutesGenerator(
         + (invitee.seats().isEmpty() ? "" : " (" + String.join("; ", invitee.seats()) + ")")
         + invitee
             .said()
-            .flatMap(JournalEvent.MeetingAnswered::deputy)
+            .flatMap(MeetingEvent.MeetingAnswered::deputy)
             .map(deputy -> ", who sent " + name(deputy))
             .orElse("");
   }

@@ -2,8 +2,8 @@ package org.candour.application.minutes;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MinutesCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandRunner;
@@ -52,11 +52,7 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
 
   /** Edits, sends, confirms or returns the minutes. */
   public Outcome<MinutesView> execute(
-      TenantUser who,
-      String body,
-      String meeting,
-      Command.OnMinutes command,
-      CommandOptions terms) {
+      TenantUser who, String body, String meeting, MinutesCommand command, CommandOptions terms) {
     return runner.write(
         who,
         command,

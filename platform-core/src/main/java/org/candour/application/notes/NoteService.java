@@ -12,7 +12,7 @@ import org.candour.application.store.AccessScope;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.Store;
 import org.candour.application.store.notes.OwnNoteRow;
-import org.candour.domain.journal.JournalEvent.RetentionEnded;
+import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;

@@ -17,7 +17,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.Engine;

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.files.FileView;
 import org.candour.document.pdf.Passage;
-import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.KnownEntry;

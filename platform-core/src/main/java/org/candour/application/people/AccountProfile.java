@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.AccountConfirmationRequested;
+import org.candour.domain.journal.InvitationEvent.AccountConfirmationRequested;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.WorkEmailValidator;
 

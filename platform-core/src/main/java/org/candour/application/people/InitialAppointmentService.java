@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
@@ -60,7 +61,7 @@ public class InitialAppointmentService {
   }
 
   /** A person and their initial appointment. */
-  public record First(String name, Command.Appoint holds) {}
+  public record First(String name, AppointmentCommand.Appoint holds) {}
 
   /**
    * Appoints the people atomically. Returns false if the partnership has a business unit or all of
@@ -137,7 +138,7 @@ public class InitialAppointmentService {
 
   private static Stream<JournalEvent> events(PartnershipJournal work, First first) {
     return Stream.of(
-        work.named(new Command.NamePerson(first.holds().person(), first.name())),
+        work.named(new PersonCommand.NamePerson(first.holds().person(), first.name())),
         work.appointed(first.holds()));
   }
 }

@@ -3,7 +3,7 @@ package org.candour.application.people;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.JoinCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.crypto.Secret;
@@ -16,8 +16,8 @@ import org.candour.application.store.Store;
 import org.candour.application.store.opening.PersonLinkRow;
 import org.candour.domain.body.Actor;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.InvitationAccepted;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -167,7 +167,7 @@ public record InvitationAcceptance(CommandRunner runner) {
     Outcome<Found> outcome =
         runner.runForNewUser(
             who,
-            new Command.ComeIn(found.get().invited()),
+            new JoinCommand.ComeIn(found.get().invited()),
             (data, tx, now) ->
                 use(
                     secret,

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.InvitationCommand;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.journal.AppointmentRowMapper;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.journal.PersonalValueEraser;
@@ -20,19 +23,19 @@ import org.candour.application.store.PersonRow;
 import org.candour.application.store.Store;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AppointmentEvent.Appointed;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.InvitationEvent.AccountConfirmed;
+import org.candour.domain.journal.InvitationEvent.AccountDeclined;
+import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
+import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
+import org.candour.domain.journal.InvitationEvent.PersonInvited;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.AccountConfirmed;
-import org.candour.domain.journal.JournalEvent.AccountDeclined;
-import org.candour.domain.journal.JournalEvent.Appointed;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.HowToReach;
-import org.candour.domain.journal.JournalEvent.InvitationAccepted;
-import org.candour.domain.journal.JournalEvent.InvitationWithdrawn;
-import org.candour.domain.journal.JournalEvent.PersonInvited;
-import org.candour.domain.journal.JournalEvent.PersonNamed;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -157,20 +160,20 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   }
 
   /** Returns the events for a command, which are appended together. */
-  List<JournalEvent> toEvents(Command.OnPeople command) {
-    if (command instanceof Command.ConfirmAccount confirm) {
+  List<JournalEvent> toEvents(PeopleCommand command) {
+    if (command instanceof InvitationCommand.ConfirmAccount confirm) {
       return decision(
           new AccountConfirmed(confirm.request()),
           confirm.request(),
           request -> new InvitationAccepted(request.invited(), request.account()));
     }
-    if (command instanceof Command.DeclineAccount decline) {
+    if (command instanceof InvitationCommand.DeclineAccount decline) {
       return decision(
           new AccountDeclined(decline.request()),
           decline.request(),
           request -> new PersonInvited(request.invited()));
     }
-    return command instanceof Command.InvitePerson invitePerson
+    return command instanceof InvitationCommand.InvitePerson invitePerson
         ? invited(invitePerson)
         : List.of(toEvent(command));
   }
@@ -186,22 +189,22 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   }
 
   /** Records the invitee under a provisional id, which is used until they accept. */
-  private List<JournalEvent> invited(Command.InvitePerson invitePerson) {
+  private List<JournalEvent> invited(InvitationCommand.InvitePerson invitePerson) {
     PersonId person = InvitedPerson.provisionalId(Ids.next(now));
     List<JournalEvent> all = new ArrayList<>();
     all.add(
         named(
-            new Command.NamePerson(
+            new PersonCommand.NamePerson(
                 person, invitePerson.name(), Optional.of(invitePerson.address()))));
     all.add(new PersonInvited(person));
     if (invitePerson.telephone().isPresent()) {
       all.add(
           contactDetailsEvent(
-              new Command.SayHowToReach(person, invitePerson.telephone(), Optional.empty())));
+              new PersonCommand.SayHowToReach(person, invitePerson.telephone(), Optional.empty())));
     }
     all.add(
         appointed(
-            new Command.Appoint(
+            new AppointmentCommand.Appoint(
                 person,
                 invitePerson.agency(),
                 invitePerson.holding(),
@@ -211,7 +214,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     return all;
   }
 
-  private static JournalEvent contactDetailsEvent(Command.SayHowToReach sayHowToReach) {
+  private static JournalEvent contactDetailsEvent(PersonCommand.SayHowToReach sayHowToReach) {
     Map<String, Value> answers = new HashMap<>();
     sayHowToReach
         .telephone()
@@ -229,23 +232,23 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     return new HowToReach(sayHowToReach.person(), answers);
   }
 
-  private JournalEvent toEvent(Command.OnPeople command) {
-    if (command instanceof Command.NamePerson namePerson) {
+  private JournalEvent toEvent(PeopleCommand command) {
+    if (command instanceof PersonCommand.NamePerson namePerson) {
       return named(namePerson);
     }
-    if (command instanceof Command.InviteAgain inviteAgain) {
+    if (command instanceof InvitationCommand.InviteAgain inviteAgain) {
       return new PersonInvited(inviteAgain.person());
     }
-    if (command instanceof Command.WithdrawInvitation withdrawInvitation) {
+    if (command instanceof InvitationCommand.WithdrawInvitation withdrawInvitation) {
       return new InvitationWithdrawn(withdrawInvitation.person());
     }
-    if (command instanceof Command.SayHowToReach sayHowToReach) {
+    if (command instanceof PersonCommand.SayHowToReach sayHowToReach) {
       return contactDetailsEvent(sayHowToReach);
     }
-    if (command instanceof Command.Appoint appoint) {
+    if (command instanceof AppointmentCommand.Appoint appoint) {
       return appointed(appoint);
     }
-    if (command instanceof Command.EndAppointment endAppointment) {
+    if (command instanceof AppointmentCommand.EndAppointment endAppointment) {
       return new AppointmentEnded(
           endAppointment.appointment(),
           endAppointment.until().orElse(LondonTime.dayOf(now)),
@@ -256,7 +259,8 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
               .<Map<String, Value>>map(r -> Map.of(REASON, new Value.Text(r)))
               .orElse(Map.of()));
     }
-    Command.WithdrawAppointment withdrawAppointment = (Command.WithdrawAppointment) command;
+    AppointmentCommand.WithdrawAppointment withdrawAppointment =
+        (AppointmentCommand.WithdrawAppointment) command;
     Map<String, Value> answers = new HashMap<>();
     answers.put(Corrected.WITHDRAWN, new Value.YesNo(true));
     if (!withdrawAppointment.reason().isBlank()) {
@@ -265,7 +269,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     return new Corrected(withdrawAppointment.place(), Corrected.WITHDRAWN, answers);
   }
 
-  JournalEvent named(Command.NamePerson namePerson) {
+  JournalEvent named(PersonCommand.NamePerson namePerson) {
     Map<String, Value> answers = new HashMap<>();
     answers.put(PersonNamed.NAME, new Value.Text(namePerson.name()));
     namePerson
@@ -279,7 +283,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     return new PersonNamed(namePerson.person(), answers);
   }
 
-  JournalEvent appointed(Command.Appoint appoint) {
+  JournalEvent appointed(AppointmentCommand.Appoint appoint) {
     return new Appointed(
         Ids.next(now),
         appoint.person(),

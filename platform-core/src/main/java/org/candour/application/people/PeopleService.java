@@ -4,9 +4,11 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.InvitationCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.crypto.IssuedInvitationLink;
 import org.candour.application.journal.PersonalValueEraser;
@@ -19,7 +21,7 @@ import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.opening.SandboxId;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.InvitedPerson;
@@ -52,8 +54,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Executes a command on the partnership's people. */
-  public Outcome<PeopleView> execute(
-      TenantUser who, Command.OnPeople command, CommandOptions terms) {
+  public Outcome<PeopleView> execute(TenantUser who, PeopleCommand command, CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -70,7 +71,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
           PartnershipData.Journal after = apply(own, change, journal, command);
           change.data().invalidateNames();
           PeopleView view = views.of(after, today);
-          if (command instanceof Command.ConfirmAccount confirm) {
+          if (command instanceof InvitationCommand.ConfirmAccount confirm) {
             notifyConfirmed(change, view.roster(), confirm.request());
           }
           return new CommandRunner.Written<>(
@@ -86,8 +87,8 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
       PartnershipJournal own,
       CommandContext change,
       PartnershipData.Journal journal,
-      Command.OnPeople command) {
-    if (command instanceof Command.Erase erase) {
+      PeopleCommand command) {
+    if (command instanceof ErasureCommand.Erase erase) {
       ValuesErased what = PersonalValueEraser.toEvent(erase, journal.entries());
       return own.erase(journal, change.proposal(List.of(what)), change.caller().framework());
     }
@@ -104,14 +105,14 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
 
   /** Emails the link to a new invitee, or returns it for the inviter to pass on. */
   private static Optional<IssuedInvitationLink> deliverInvitation(
-      CommandContext change, PeopleView view, Command.OnPeople command) {
+      CommandContext change, PeopleView view, PeopleCommand command) {
     boolean handsOver =
-        (command instanceof Command.InvitePerson first && first.handOver())
-            || (command instanceof Command.InviteAgain again && again.handOver())
-            || (command instanceof Command.DeclineAccount decline && decline.handOver());
-    if (!(command instanceof Command.InvitePerson
-        || command instanceof Command.InviteAgain
-        || command instanceof Command.DeclineAccount)) {
+        (command instanceof InvitationCommand.InvitePerson first && first.handOver())
+            || (command instanceof InvitationCommand.InviteAgain again && again.handOver())
+            || (command instanceof InvitationCommand.DeclineAccount decline && decline.handOver());
+    if (!(command instanceof InvitationCommand.InvitePerson
+        || command instanceof InvitationCommand.InviteAgain
+        || command instanceof InvitationCommand.DeclineAccount)) {
       return Optional.empty();
     }
     if (SandboxId.isSandbox(change.partnership())) {

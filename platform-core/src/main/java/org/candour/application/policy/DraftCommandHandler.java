@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.request.BundledUpdate;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.request.PolicyTextService.MergeConflict;
@@ -31,48 +31,48 @@ record DraftCommandHandler(DraftQueries desk) {
   /** How long a draft's revisions are retained after it is published. */
   private static final Duration REVISION_RETENTION = Duration.ofDays(90);
 
-  DraftView execute(Command.OnPolicy command) {
+  DraftView execute(PolicyDraftCommand command) {
     if (!desk.request().caller().runs()) {
       throw refused(
           Reason.authority("The policy is changed by the business unit.")
               .withRemedy("Tell the business unit what you would change."));
     }
-    if (command instanceof Command.BeginDraft beginDraft) {
+    if (command instanceof PolicyDraftCommand.BeginDraft beginDraft) {
       return begin(beginDraft);
     }
-    if (command instanceof Command.BeginWithTemplate beginWithTemplate) {
+    if (command instanceof PolicyDraftCommand.BeginWithTemplate beginWithTemplate) {
       return begin(beginWithTemplate);
     }
-    if (command instanceof Command.BeginWithBundledVersion begin) {
+    if (command instanceof PolicyDraftCommand.BeginWithBundledVersion begin) {
       return beginWithUpdate(begin.version());
     }
-    if (command instanceof Command.ReviseDraft reviseDraft) {
+    if (command instanceof PolicyDraftCommand.ReviseDraft reviseDraft) {
       return revise(reviseDraft);
     }
-    if (command instanceof Command.UndoRevision undoRevision) {
+    if (command instanceof PolicyDraftCommand.UndoRevision undoRevision) {
       return undo(undoRevision);
     }
-    if (command instanceof Command.UndoUpTo undoUpTo) {
+    if (command instanceof PolicyDraftCommand.UndoUpTo undoUpTo) {
       return undoUpTo(undoUpTo);
     }
-    if (command instanceof Command.SetDraftAside setDraftAside) {
+    if (command instanceof PolicyDraftCommand.SetDraftAside setDraftAside) {
       return changeState(State.ASIDE, requireOpenDraft(setDraftAside.draft()));
     }
-    if (command instanceof Command.ThrowAwayDrafts throwAwayDrafts) {
+    if (command instanceof PolicyDraftCommand.ThrowAwayDrafts throwAwayDrafts) {
       return discard(throwAwayDrafts);
     }
-    if (command instanceof Command.TakeUpDraft takeUpDraft) {
+    if (command instanceof PolicyDraftCommand.TakeUpDraft takeUpDraft) {
       return resume(takeUpDraft);
     }
-    if (command instanceof Command.UpdateDraftTo updateDraftTo) {
+    if (command instanceof PolicyDraftCommand.UpdateDraftTo updateDraftTo) {
       return rebase(
           updateDraftTo.draft(), updateDraftTo.keeps(), Optional.of(updateDraftTo.version()));
     }
-    Command.UpdateDraft updateDraft = (Command.UpdateDraft) command;
+    PolicyDraftCommand.UpdateDraft updateDraft = (PolicyDraftCommand.UpdateDraft) command;
     return rebase(updateDraft.draft(), updateDraft.keeps(), Optional.empty());
   }
 
-  private DraftView begin(Command.BeginDraft beginDraft) {
+  private DraftView begin(PolicyDraftCommand.BeginDraft beginDraft) {
     int version = beginDraft.version().orElseGet(desk::inForce);
     PolicyText from =
         desk.published(version)
@@ -88,7 +88,7 @@ record DraftCommandHandler(DraftQueries desk) {
         "Changes to version " + base);
   }
 
-  private DraftView begin(Command.BeginWithTemplate beginWithTemplate) {
+  private DraftView begin(PolicyDraftCommand.BeginWithTemplate beginWithTemplate) {
     TemplateView template =
         desk.templates().stream()
             .filter(templateView -> templateView.id().equals(beginWithTemplate.template()))
@@ -154,7 +154,7 @@ record DraftCommandHandler(DraftQueries desk) {
             });
   }
 
-  private DraftView revise(Command.ReviseDraft reviseDraft) {
+  private DraftView revise(PolicyDraftCommand.ReviseDraft reviseDraft) {
     DraftRow draft = requireOpenDraft(reviseDraft.draft());
     PolicyText policyText = new PolicyText(reviseDraft.text(), reviseDraft.examples());
     checkSize(policyText);
@@ -173,7 +173,7 @@ record DraftCommandHandler(DraftQueries desk) {
         merge(draft, seen, newest, desk.renumberNewRules(seen, newest, policyText)));
   }
 
-  private DraftView undo(Command.UndoRevision undoRevision) {
+  private DraftView undo(PolicyDraftCommand.UndoRevision undoRevision) {
     DraftRow draft = requireOpenDraft(undoRevision.draft());
     Optional<PolicyText> after = desk.text(draft.id(), undoRevision.revision());
     Optional<PolicyText> before = desk.text(draft.id(), undoRevision.revision() - 1);
@@ -194,9 +194,9 @@ record DraftCommandHandler(DraftQueries desk) {
    * Also reverts later changes to the same sections, provided the user has seen the newest
    * revision.
    */
-  private DraftView undoUpTo(Command.UndoUpTo undoUpTo) {
+  private DraftView undoUpTo(PolicyDraftCommand.UndoUpTo undoUpTo) {
     try {
-      return undo(new Command.UndoRevision(undoUpTo.draft(), undoUpTo.revision()));
+      return undo(new PolicyDraftCommand.UndoRevision(undoUpTo.draft(), undoUpTo.revision()));
     } catch (RollbackException asked) {
       DraftRow draft = requireDraft(undoUpTo.draft());
       Outcome<DraftView> outcome = asked.outcome();
@@ -209,7 +209,7 @@ record DraftCommandHandler(DraftQueries desk) {
   }
 
   /** Deletes the drafts and returns the view of the last one before deletion. */
-  private DraftView discard(Command.ThrowAwayDrafts throwAwayDrafts) {
+  private DraftView discard(PolicyDraftCommand.ThrowAwayDrafts throwAwayDrafts) {
     List<DraftRow> drafts =
         throwAwayDrafts.drafts().keySet().stream()
             .sorted()
@@ -236,7 +236,7 @@ record DraftCommandHandler(DraftQueries desk) {
     return last;
   }
 
-  private DraftView resume(Command.TakeUpDraft takeUpDraft) {
+  private DraftView resume(PolicyDraftCommand.TakeUpDraft takeUpDraft) {
     DraftRow draft = requireDraft(takeUpDraft.draft());
     if (draft.state() != State.ASIDE) {
       throw refused(

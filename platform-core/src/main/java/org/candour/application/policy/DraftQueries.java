@@ -18,7 +18,7 @@ import org.candour.application.store.policy.PolicyText;
 import org.candour.application.store.policy.RevisionRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.PolicyReturned;
+import org.candour.domain.journal.PolicyEvent.PolicyReturned;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;

@@ -3,9 +3,9 @@ package org.candour.application.policy;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
@@ -103,7 +103,7 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
    * conflicts.
    */
   public Outcome<DraftView> execute(
-      TenantUser who, Command.OnPolicy command, CommandOptions terms) {
+      TenantUser who, PolicyDraftCommand command, CommandOptions terms) {
     return runner.write(
         who,
         command,

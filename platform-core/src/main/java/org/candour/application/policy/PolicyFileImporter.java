@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.store.StoredFramework;
 import org.candour.application.store.policy.DraftRow;
 import org.candour.application.store.policy.PolicyText;
@@ -157,7 +157,7 @@ record PolicyFileImporter(DraftQueries desk) {
    * <p>Its base is the version whose number it carries, or else the most similar one. If those
    * differ, the user must confirm the changes that the text lacks.
    */
-  PolicyImportResult merge(Command.ProposeText proposeText) {
+  PolicyImportResult merge(PolicyVersionCommand.ProposeText proposeText) {
     List<StoredFramework> all = published();
     List<String> texts =
         all.stream().map(storedFramework -> storedFramework.text().utf8()).toList();

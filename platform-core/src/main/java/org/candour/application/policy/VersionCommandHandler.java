@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.PolicyNotifier;
 import org.candour.application.mail.PolicyNotifier.News;
@@ -23,7 +23,8 @@ import org.candour.application.store.policy.RevisionRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.PolicyReturned;
+import org.candour.domain.journal.PolicyEvent;
+import org.candour.domain.journal.PolicyEvent.PolicyReturned;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
@@ -40,17 +41,17 @@ import org.candour.proof.ByteString;
 record VersionCommandHandler(DraftQueries desk, CommandContext change) {
 
   /** Executes the command and returns the number of the affected version. */
-  int execute(Command.OnVersion command) {
-    if (command instanceof Command.SendDraft sendDraft) {
+  int execute(PolicyVersionCommand command) {
+    if (command instanceof PolicyVersionCommand.SendDraft sendDraft) {
       return submit(sendDraft);
     }
-    if (command instanceof Command.ProposeText proposeText) {
+    if (command instanceof PolicyVersionCommand.ProposeText proposeText) {
       return propose(proposeText);
     }
-    if (command instanceof Command.ApproveVersion approveVersion) {
+    if (command instanceof PolicyVersionCommand.ApproveVersion approveVersion) {
       return approve(approveVersion);
     }
-    if (command instanceof Command.ReturnVersion returnVersion) {
+    if (command instanceof PolicyVersionCommand.ReturnVersion returnVersion) {
       write(
           new PolicyReturned(
               returnVersion.version(), returnVersion.text(), reason(returnVersion.reason())));
@@ -66,19 +67,19 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
               });
       return returnVersion.version();
     }
-    if (command instanceof Command.ConfirmReading confirmReading) {
+    if (command instanceof PolicyVersionCommand.ConfirmReading confirmReading) {
       return confirmInterpretation(confirmReading);
     }
-    return withdraw((Command.WithdrawVersion) command);
+    return withdraw((PolicyVersionCommand.WithdrawVersion) command);
   }
 
   /**
    * Withdraws a version and notifies the people involved in any version based on it, which still
    * contains its changes.
    */
-  private int withdraw(Command.WithdrawVersion withdrawVersion) {
+  private int withdraw(PolicyVersionCommand.WithdrawVersion withdrawVersion) {
     write(
-        new JournalEvent.PolicyWithdrawn(
+        new PolicyEvent.PolicyWithdrawn(
             withdrawVersion.version(),
             hash(withdrawVersion.version()),
             reason(withdrawVersion.reason())));
@@ -101,14 +102,14 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
   }
 
   /** Records the confirmation once per interpretation. An earlier confirmation remains valid. */
-  private int confirmInterpretation(Command.ConfirmReading confirmReading) {
+  private int confirmInterpretation(PolicyVersionCommand.ConfirmReading confirmReading) {
     Framework current = change.caller().framework();
     Optional<Rule> rule = Optional.ofNullable(current.rules().get(confirmReading.rule()));
     String reading = rule.flatMap(Rule::assumed).orElse("");
     ByteString sentence = SetupTaskState.sentenceHash(rule.map(Rule::says).orElse(""), reading);
     ProvisioningRepository openings = desk.request().tx().provisioning();
     if (!openings.reviewedSentences(desk.partnership()).contains(sentence)) {
-      write(new JournalEvent.ReadingConfirmed(confirmReading.rule(), reading));
+      write(new PolicyEvent.ReadingConfirmed(confirmReading.rule(), reading));
       openings.markReviewed(desk.partnership(), sentence, desk.request().person(), change.now());
     }
     return current.version();
@@ -144,7 +145,7 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
             occurrence);
   }
 
-  private int submit(Command.SendDraft sendDraft) {
+  private int submit(PolicyVersionCommand.SendDraft sendDraft) {
     DraftRow draft =
         desk.find(sendDraft.draft())
             .filter(draftRow -> draftRow.state() == State.OPEN)
@@ -163,7 +164,7 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
   }
 
   /** Creates and submits a draft from the text. A refusal rolls back the draft too. */
-  private int propose(Command.ProposeText proposeText) {
+  private int propose(PolicyVersionCommand.ProposeText proposeText) {
     if (!desk.request().caller().runs()) {
       throw refused(
           Reason.authority("The policy is changed by the business unit.")
@@ -243,7 +244,7 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
             new PolicyText(text, newest.examples()));
     Set<PersonId> writers = desk.writers(draft);
     String hash = ByteString.utf8(text).sha256().hex();
-    write(new JournalEvent.PolicySent(version, from, hash, writers));
+    write(new PolicyEvent.PolicySent(version, from, hash, writers));
     notifyPeople(
         new PolicyApprovers(desk.request()).eligible(writers), News.APPROVE, version, hash);
     return version;
@@ -257,13 +258,13 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
     }
   }
 
-  private int approve(Command.ApproveVersion approveVersion) {
+  private int approve(PolicyVersionCommand.ApproveVersion approveVersion) {
     Optional<ProposedVersion> waiting =
         Engine.proposedVersions(PartnershipJournal.of(change.request()).journal().entries())
             .stream()
             .filter(ProposedVersion::isPending)
             .findFirst();
-    write(new JournalEvent.PolicyApproved(approveVersion.version(), approveVersion.text()));
+    write(new PolicyEvent.PolicyApproved(approveVersion.version(), approveVersion.text()));
     LocalDate from = waiting.orElseThrow().sent().from();
     DraftRow draft = desk.sent().orElseThrow();
     PolicyText policy = desk.newest(draft);

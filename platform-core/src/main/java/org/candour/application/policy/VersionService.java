@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.policy.VersionView.Status;
 import org.candour.application.request.CommandRunner;
@@ -189,7 +189,8 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
    * Merges an externally maintained text with the versions published since it was exported. Empty
    * unless the caller is in the business unit.
    */
-  public Optional<PolicyImportResult> mergeImport(TenantUser who, Command.ProposeText proposeText) {
+  public Optional<PolicyImportResult> mergeImport(
+      TenantUser who, PolicyVersionCommand.ProposeText proposeText) {
     return queries
         .read(
             who,
@@ -206,16 +207,17 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
 
   /** Executes a command on a version and returns the version's new state. */
   public Outcome<VersionView> execute(
-      TenantUser who, Command.OnVersion command, CommandOptions terms) {
+      TenantUser who, PolicyVersionCommand command, CommandOptions terms) {
     // examples take seconds, so run them before the transaction; a revision's text is immutable
     List<Reason> against = new ArrayList<>();
-    if (command instanceof Command.SendDraft sendDraft && hasValidDate(who, sendDraft)) {
+    if (command instanceof PolicyVersionCommand.SendDraft sendDraft
+        && hasValidDate(who, sendDraft)) {
       new DraftService(runner, queries)
           .text(who, sendDraft.draft(), sendDraft.seen())
           .ifPresent(text -> against.addAll(validate(who, text)));
     }
     Optional<PolicyText> checked =
-        command instanceof Command.ProposeText proposeText
+        command instanceof PolicyVersionCommand.ProposeText proposeText
                 && proposeText.from().isAfter(LondonTime.dayOf(queries.now()))
             ? mergeImport(who, proposeText)
                 .filter(text -> proposeText.undoes() || !text.asks())
@@ -234,7 +236,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
               }
               DraftQueries desk = DraftQueries.of(change.request(), queries.policies());
               if (checked.isPresent()
-                  && command instanceof Command.ProposeText otherProposeText
+                  && command instanceof PolicyVersionCommand.ProposeText otherProposeText
                   && !new PolicyFileImporter(desk)
                       .merge(otherProposeText)
                       .policy()
@@ -249,7 +251,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Checks the effective date first, which is much cheaper than running the examples. */
-  private boolean hasValidDate(TenantUser who, Command.SendDraft sendDraft) {
+  private boolean hasValidDate(TenantUser who, PolicyVersionCommand.SendDraft sendDraft) {
     return sendDraft.from().isAfter(LondonTime.dayOf(queries.now()))
         && queries
             .read(

@@ -1,9 +1,19 @@
 package org.candour.application.request;
 
 import java.util.Set;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.Command;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.InvitationCommand;
+import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.command.RetentionCommand;
+import org.candour.application.command.ScrutinyCommand;
+import org.candour.application.command.WebhookCommand;
 import org.candour.application.store.Ids;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -14,35 +24,38 @@ import org.candour.domain.tenancy.PartnershipId;
 final class ClosedPartnershipPolicy {
   private static final Set<Class<? extends Command>> REMOVE_ACCESS =
       Set.of(
-          Command.EndAppointment.class,
-          Command.WithdrawInvitation.class,
-          Command.EndAccess.class,
-          Command.RefuseAccess.class,
-          Command.EndPart.class,
-          Command.DeclareConflict.class,
-          Command.EndInvitation.class,
-          Command.TellProgramNoMore.class);
+          AppointmentCommand.EndAppointment.class,
+          InvitationCommand.WithdrawInvitation.class,
+          AccessCommand.EndAccess.class,
+          AccessCommand.RefuseAccess.class,
+          AccessCommand.EndPart.class,
+          AccessCommand.DeclareConflict.class,
+          AgendaCommand.EndInvitation.class,
+          WebhookCommand.TellProgramNoMore.class);
 
   private static final Set<Class<? extends Command>> REMOVE_DATA =
       Set.of(
-          Command.Erase.class,
-          Command.EraseItems.class,
-          Command.EraseRecord.class,
-          Command.ThrowAwayDrafts.class);
+          ErasureCommand.Erase.class,
+          ErasureCommand.EraseItems.class,
+          RetentionCommand.EraseRecord.class,
+          PolicyDraftCommand.ThrowAwayDrafts.class);
 
   /**
    * Holds and unanswered challenges block erasure, so they must remain under the unit's control.
    */
   private static final Set<Class<? extends Command>> CONTROL_ERASURE =
-      Set.of(Command.PlaceHold.class, Command.LiftHold.class, Command.AnswerChallenge.class);
+      Set.of(
+          RetentionCommand.PlaceHold.class,
+          RetentionCommand.LiftHold.class,
+          ScrutinyCommand.AnswerChallenge.class);
 
   private ClosedPartnershipPolicy() {}
 
   static boolean allows(Command command, PartnershipId partnership, PartnershipData data) {
-    if (command instanceof Command.AgreeOnAccess agreement) {
-      return agreement.act() != JournalEvent.AnswerAgreed.Reply.GIVE;
+    if (command instanceof AccessCommand.AgreeOnAccess agreement) {
+      return agreement.act() != AccessEvent.AnswerAgreed.Reply.GIVE;
     }
-    if (command instanceof Command.WithdrawAppointment withdrawal) {
+    if (command instanceof AppointmentCommand.WithdrawAppointment withdrawal) {
       // Withdrawing the end of an appointment would give access back.
       return data
           .journal(
@@ -52,7 +65,7 @@ final class ClosedPartnershipPolicy {
           .anyMatch(
               entry ->
                   entry.place() == withdrawal.place()
-                      && entry.what() instanceof JournalEvent.Appointed);
+                      && entry.what() instanceof AppointmentEvent.Appointed);
     }
     return REMOVE_ACCESS.contains(command.getClass())
         || REMOVE_DATA.contains(command.getClass())

@@ -13,6 +13,7 @@ import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -70,7 +71,7 @@ public record CommandContext(RequestContext request, CommandOptions terms) {
    * Adds the reason as an answer, so that like other free text it is stored outside the journal.
    */
   private JournalEvent withReason(JournalEvent event) {
-    if (terms.why().isEmpty() || event instanceof JournalEvent.FactsRecorded) {
+    if (terms.why().isEmpty() || event instanceof ReviewEvent.FactsRecorded) {
       return event;
     }
     Map<String, Value> answers = new HashMap<>(event.answers());

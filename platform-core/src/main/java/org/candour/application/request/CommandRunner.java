@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
@@ -252,7 +253,7 @@ public final class CommandRunner {
    * listed.
    */
   private static Optional<String> caseConcerned(Command command, Optional<String> subject) {
-    return command instanceof Command.ListItem listItem
+    return command instanceof AgendaCommand.ListItem listItem
         ? Optional.of(listItem.reference())
         : subject;
   }

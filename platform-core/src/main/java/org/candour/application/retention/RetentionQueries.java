@@ -21,13 +21,13 @@ import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.domain.body.Body;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Erasure;
-import org.candour.domain.journal.JournalEvent.OfRecord;
-import org.candour.domain.journal.JournalEvent.RetentionEnded;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
@@ -47,7 +47,7 @@ import org.candour.engine.validation.Ruling;
 record RetentionQueries(RequestContext request) {
   /** The fixed reason recorded for an erasure at the end of the retention period. */
   private static final Map<String, Value> EXPIRY_REASON =
-      Map.of(OfRecord.REASON, new Value.Text("It was past the time for which it is kept."));
+      Map.of(RetentionEvent.REASON, new Value.Text("It was past the time for which it is kept."));
 
   RetentionRules retention() {
     return request.caller().framework().retention();
@@ -251,7 +251,12 @@ record RetentionQueries(RequestContext request) {
   private RetentionView.Hold hold(JournalEntry entry) {
     return new RetentionView.Hold(
         request.data().names().getOrDefault(entry.stamp().by().person().value(), "Somebody"),
-        entry.what().answers().getOrDefault(OfRecord.REASON, new Value.NotKnown()).open().words());
+        entry
+            .what()
+            .answers()
+            .getOrDefault(RetentionEvent.REASON, new Value.NotKnown())
+            .open()
+            .words());
   }
 
   private static int count(RetentionStatus retentionStatus, String field) {

@@ -7,6 +7,7 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RetentionCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.BodyJournal;
 import org.candour.application.people.PartnershipJournal;
@@ -19,6 +20,7 @@ import org.candour.application.store.ReadKind;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.retention.RetentionStatus;
@@ -67,7 +69,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
 
   /** Places a hold on a record, lifts the hold or erases the record. */
   public Outcome<RetentionView> execute(
-      TenantUser who, RetainedRecordId of, Command.OnRetention command, CommandOptions terms) {
+      TenantUser who, RetainedRecordId of, RetentionCommand command, CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -173,15 +175,16 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
 
   private static Optional<JournalEvent> hold(
       Command command, Optional<String> meeting, Optional<PersonId> person) {
-    if (command instanceof Command.PlaceHold placeHold) {
-      return Optional.of(new JournalEvent.HoldPlaced(meeting, person, reason(placeHold.reason())));
+    if (command instanceof RetentionCommand.PlaceHold placeHold) {
+      return Optional.of(
+          new RetentionEvent.HoldPlaced(meeting, person, reason(placeHold.reason())));
     }
-    return command instanceof Command.LiftHold liftHold
-        ? Optional.of(new JournalEvent.HoldLifted(meeting, person, reason(liftHold.reason())))
+    return command instanceof RetentionCommand.LiftHold liftHold
+        ? Optional.of(new RetentionEvent.HoldLifted(meeting, person, reason(liftHold.reason())))
         : Optional.empty();
   }
 
   private static Map<String, Value> reason(String text) {
-    return Map.of(JournalEvent.OfRecord.REASON, new Value.Text(text));
+    return Map.of(RetentionEvent.REASON, new Value.Text(text));
   }
 }

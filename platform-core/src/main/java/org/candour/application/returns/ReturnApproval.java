@@ -2,8 +2,8 @@ package org.candour.application.returns;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.MailKind;
 import org.candour.application.request.CommandContext;
@@ -43,7 +43,7 @@ record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, R
         .map(ReturnApprovalRow::writer);
   }
 
-  void requestApproval(Command.AskForWord askForWord, StepStatus standing) {
+  void requestApproval(ReturnCommand.AskForWord askForWord, StepStatus standing) {
     if (!((Step.Obligation) standing.step()).agreedFirst()) {
       throw refused(
           Reason.input("manager", "Nobody has to agree to this answer before it is sent.")
@@ -74,7 +74,7 @@ record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, R
     return Optional.empty();
   }
 
-  void handBack(Command.HandBackReturn handBackReturn) {
+  void handBack(ReturnCommand.HandBackReturn handBackReturn) {
     ReturnApprovalRow row =
         approvalRequest()
             .filter(asked -> asked.handedBack().isEmpty())

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.journal.JournalFormat;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RequestContext;
@@ -16,8 +16,8 @@ import org.candour.application.store.returns.DraftAnswerRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
@@ -44,18 +44,18 @@ record ReturnCommandHandler(
         .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("return")));
   }
 
-  void carryOut(Command.OnReturn command) {
+  void carryOut(ReturnCommand command) {
     StepStatus standing = stepStatus();
-    if (command instanceof Command.SaveReturn saveReturn) {
+    if (command instanceof ReturnCommand.SaveReturn saveReturn) {
       requireNotSent();
       save(saveReturn, standing);
-    } else if (command instanceof Command.SendReturn sendReturn) {
+    } else if (command instanceof ReturnCommand.SendReturn sendReturn) {
       send(sendReturn, (Step.Obligation) standing.step());
-    } else if (command instanceof Command.AskForWord askForWord) {
+    } else if (command instanceof ReturnCommand.AskForWord askForWord) {
       requireNotSent();
       requireUnchanged(askForWord.seen());
       new ReturnApproval(change, opened, at).requestApproval(askForWord, standing);
-    } else if (command instanceof Command.HandBackReturn handBackReturn) {
+    } else if (command instanceof ReturnCommand.HandBackReturn handBackReturn) {
       requireNotSent();
       new ReturnApproval(change, opened, at).handBack(handBackReturn);
     } else {
@@ -79,7 +79,7 @@ record ReturnCommandHandler(
    * Saves with optimistic locking on each answer, so that a colleague's concurrent edit is never
    * overwritten unseen.
    */
-  private void save(Command.SaveReturn saveReturn, StepStatus standing) {
+  private void save(ReturnCommand.SaveReturn saveReturn, StepStatus standing) {
     Map<String, Field> asked =
         standing.step().asks().stream()
             .map(PathwayQuestion::field)
@@ -139,7 +139,7 @@ record ReturnCommandHandler(
    * Appends the return to the journal and deletes the draft. A response that is complete in itself
    * leaves colleagues' draft answers in place, unless the step requires approval.
    */
-  private void send(Command.SendReturn sendReturn, Step.Obligation duty) {
+  private void send(ReturnCommand.SendReturn sendReturn, Step.Obligation duty) {
     boolean selfContained = sendReturn.answer().filter(duty::needsNoDetails).isPresent();
     if (!selfContained) {
       requireUnchanged(sendReturn.seen());

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
@@ -120,7 +120,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
 
   /** Saves, submits or withdraws a return. */
   public Outcome<ReturnLocator> execute(
-      TenantUser who, String reference, Command.OnReturn command, CommandOptions terms) {
+      TenantUser who, String reference, ReturnCommand command, CommandOptions terms) {
     ReturnLocator at = at(reference, command);
     return runner.write(
         who,
@@ -134,7 +134,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
         where -> new Outcome.Done<>(at));
   }
 
-  private static ReturnLocator at(String reference, Command.OnReturn command) {
+  private static ReturnLocator at(String reference, ReturnCommand command) {
     return new ReturnLocator(reference, command.review(), command.step(), command.agency());
   }
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.candour.application.command.Command;
 import org.candour.application.command.InclusiveDateRange;
+import org.candour.application.command.SamplingCommand;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.AccessLog;
 import org.candour.application.request.RequestContext;
@@ -18,7 +18,7 @@ import org.candour.application.store.Ids;
 import org.candour.application.store.ReadKind;
 import org.candour.domain.body.Actor;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.SampleDrawn;
+import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
@@ -41,7 +41,7 @@ public record AuditSampler(RequestContext request) {
   }
 
   /** Computes the draw as of now. The engine decides whether it is allowed. */
-  SampleDrawn draw(Command.DrawSample drawSample) {
+  SampleDrawn draw(SamplingCommand.DrawSample drawSample) {
     List<String> population =
         candidates(drawSample.frame()).stream()
             .filter(c -> drawSample.frame().includes(c.caseFile(), person(), request.now()))

@@ -3,10 +3,10 @@ package org.candour.application.scrutiny;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.InclusiveDateRange;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.SamplingCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.CommandRunner;
@@ -66,7 +66,7 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
 
   /** Draws a sample of cases for an audit and records it in the partnership's journal. */
   public Outcome<SampleView> draw(
-      TenantUser who, Command.DrawSample command, CommandOptions terms) {
+      TenantUser who, SamplingCommand.DrawSample command, CommandOptions terms) {
     return runner.write(
         who,
         command,

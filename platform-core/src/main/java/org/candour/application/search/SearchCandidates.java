@@ -19,6 +19,8 @@ import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.MinutesEvent;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.validation.Authority;
@@ -109,10 +111,10 @@ public record SearchCandidates(RequestContext request) {
   }
 
   private static Optional<String> meetingOf(JournalEvent event) {
-    if (event instanceof JournalEvent.MinutesSent sent) {
+    if (event instanceof MinutesEvent.MinutesSent sent) {
       return Optional.of(sent.meeting());
     }
-    return event instanceof JournalEvent.MeetingFileAttached attached
+    return event instanceof MeetingEvent.MeetingFileAttached attached
         ? Optional.of(attached.meeting())
         : Optional.empty();
   }

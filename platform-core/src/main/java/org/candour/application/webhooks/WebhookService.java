@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
+import org.candour.application.command.WebhookCommand;
 import org.candour.application.crypto.PartnershipKeys;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.CommandContext;
@@ -28,7 +28,7 @@ import org.candour.application.store.mail.OutboxRow;
 import org.candour.application.store.opening.SandboxId;
 import org.candour.application.webhooks.WebhooksView.NewSecret;
 import org.candour.domain.journal.ChangeKind;
-import org.candour.domain.journal.JournalEvent.ProgramTold;
+import org.candour.domain.journal.WebhookEvent.ProgramTold;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.SpellingSuggester;
 
@@ -95,7 +95,7 @@ public class WebhookService {
 
   /** Executes a webhook command. A newly generated secret appears only in this response. */
   public Outcome<WebhooksView> execute(
-      TenantUser who, Command.OnCallbacks command, CommandOptions terms) {
+      TenantUser who, WebhookCommand command, CommandOptions terms) {
     return runner.write(
         who,
         command,
@@ -117,20 +117,20 @@ public class WebhookService {
                 .orElseGet(() -> new Outcome.NotFound<>("partnership")));
   }
 
-  private Optional<NewSecret> apply(CommandContext change, Command.OnCallbacks command) {
-    if (command instanceof Command.TellProgram tellProgram) {
+  private Optional<NewSecret> apply(CommandContext change, WebhookCommand command) {
+    if (command instanceof WebhookCommand.TellProgram tellProgram) {
       return Optional.of(register(change, tellProgram));
     }
-    if (command instanceof Command.RenewCallbackSecret renewCallbackSecret) {
+    if (command instanceof WebhookCommand.RenewCallbackSecret renewCallbackSecret) {
       return Optional.of(rotateSecret(change, find(change, renewCallbackSecret.callback())));
     }
-    if (command instanceof Command.TellProgramNoMore tellProgramNoMore) {
+    if (command instanceof WebhookCommand.TellProgramNoMore tellProgramNoMore) {
       WebhookRow row = find(change, tellProgramNoMore.callback());
       appendToJournal(change, row, false);
       change.tx().webhooks().put(change.partnership(), row.endedAt(change.now()));
       return Optional.empty();
     }
-    String id = ((Command.TellProgramAgain) command).change();
+    String id = ((WebhookCommand.TellProgramAgain) command).change();
     if (!change.tx().outbox().requeue(change.partnership(), id, change.now())) {
       throw refused(
           Reason.integrity("change", "This does not wait to be sent again.")
@@ -139,7 +139,7 @@ public class WebhookService {
     return Optional.empty();
   }
 
-  private NewSecret register(CommandContext change, Command.TellProgram tellProgram) {
+  private NewSecret register(CommandContext change, WebhookCommand.TellProgram tellProgram) {
     WebhookUrlValidator address = new WebhookUrlValidator(tellProgram.address(), network);
     address.validate().ifPresent(WebhookService::refuse);
     if (SandboxId.isSandbox(change.partnership())) {

@@ -2,6 +2,7 @@ package org.candour.domain.body;
 
 import java.util.Optional;
 import java.util.Set;
+import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 
 /**
@@ -15,6 +16,7 @@ import org.candour.domain.tenancy.PersonId;
  * @param terms the seat's effect on quorum and voting
  * @param shownAs the display name
  */
+@Stored
 public record Attendee(
     PersonId person,
     Optional<String> agency,

@@ -1,8 +1,10 @@
 package org.candour.domain.body;
 
 import java.util.stream.Stream;
+import org.candour.domain.storage.Stored;
 
 /** A turn in the chair, belonging to either a post or an agency. */
+@Stored
 public record ChairTurn(boolean post, String id) {
   public static ChairTurn ofAgency(String agency) {
     return new ChairTurn(false, agency);

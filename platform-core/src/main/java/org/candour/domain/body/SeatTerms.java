@@ -1,6 +1,7 @@
 package org.candour.domain.body;
 
 import java.util.Optional;
+import org.candour.domain.storage.Stored;
 
 /**
  * A seat's effect on quorum and voting, stored with the attendance so that a decision can be
@@ -9,6 +10,7 @@ import java.util.Optional;
  * @param agency the agency that owns the seat, if any
  * @param places how many people may fill the seat at once
  */
+@Stored
 public record SeatTerms(
     String name, Optional<String> agency, int places, boolean counts, boolean votes) {
 

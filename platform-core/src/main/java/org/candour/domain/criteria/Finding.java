@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.storage.Stored;
 
 /**
  * The result of evaluating a criterion: its description, its answer and the results of its
  * sub-conditions. Contains no fact values.
  */
+@Stored
 public record Finding(String says, Answer answer, List<Finding> parts) {
   public Finding {
     parts = List.copyOf(parts);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.domain.storage.Stored;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.PartialDate;
 
@@ -23,6 +24,7 @@ public sealed interface Value {
   /** Returns the display text. An erased value is shown as erased. */
   String words();
 
+  @Stored("yes-no")
   record YesNo(boolean yes) implements Value {
     @Override
     public String words() {
@@ -31,6 +33,7 @@ public sealed interface Value {
   }
 
   /** One option from a coded list. */
+  @Stored("choice")
   record Choice(String option) implements Value {
     @Override
     public String words() {
@@ -39,6 +42,7 @@ public sealed interface Value {
   }
 
   /** A date or an instant. */
+  @Stored("moment")
   record Moment(EventTime when) implements Value {
     @Override
     public String words() {
@@ -47,6 +51,7 @@ public sealed interface Value {
   }
 
   /** A partial date: a year, or a year and month. */
+  @Stored("partly")
   record Partly(int year, Optional<Integer> month) implements Value {
     private static final Pattern ISO = Pattern.compile("(\\d{4})(?:-(0[1-9]|1[0-2]))?");
 
@@ -87,6 +92,7 @@ public sealed interface Value {
   }
 
   /** An integer. */
+  @Stored("whole")
   record Whole(long amount) implements Value {
     @Override
     public String words() {
@@ -95,6 +101,7 @@ public sealed interface Value {
   }
 
   /** Free text, which is always treated as personal data once recorded. */
+  @Stored("text")
   record Text(String text) implements Value {
     @Override
     public String words() {
@@ -103,6 +110,7 @@ public sealed interface Value {
   }
 
   /** An explicit answer of "none". */
+  @Stored("nil")
   record Nil() implements Value {
     @Override
     public String words() {
@@ -111,6 +119,7 @@ public sealed interface Value {
   }
 
   /** A repeating group: one map of answers for each member. */
+  @Stored("rows")
   record Rows(List<Map<String, Value>> rows) implements Value {
     public Rows {
       rows = rows.stream().map(Rows::inOrder).toList();
@@ -128,6 +137,7 @@ public sealed interface Value {
   }
 
   /** An explicit answer of "not known". */
+  @Stored("not-known")
   record NotKnown() implements Value {
     @Override
     public String words() {
@@ -136,6 +146,7 @@ public sealed interface Value {
   }
 
   /** A value that has been lawfully erased. */
+  @Stored("erased")
   record Erased() implements Value {
     @Override
     public String words() {
@@ -150,6 +161,7 @@ public sealed interface Value {
    * @param id the key of the stored content
    * @param commitment the hex SHA-256 hash of salt and content
    */
+  @Stored("personal")
   record Personal(String id, String commitment, Value content) implements Value {
     @Override
     public Value open() {

@@ -1,6 +1,7 @@
 package org.candour.domain.journal;
 
 import java.util.Optional;
+import org.candour.domain.storage.Stored;
 
 /**
  * The metadata of a file in a journal entry. Its name and content hash are stored as answers of the
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param sealed the SHA-256 of the encrypted file as stored, in hex
  * @param replaces the sequence number of the entry with the previous version
  */
+@Stored
 public record AttachedFile(
     String id, String type, long length, String sealed, Optional<Long> replaces) {
   /** The answer key for the file name. */

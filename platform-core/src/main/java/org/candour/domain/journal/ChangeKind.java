@@ -4,18 +4,18 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.candour.domain.journal.JournalEvent.ActionAgreed;
-import org.candour.domain.journal.JournalEvent.ActionAnswered;
-import org.candour.domain.journal.JournalEvent.ActionChanged;
-import org.candour.domain.journal.JournalEvent.ActionReported;
-import org.candour.domain.journal.JournalEvent.CaseOpened;
-import org.candour.domain.journal.JournalEvent.DecisionMade;
-import org.candour.domain.journal.JournalEvent.DisagreementSettled;
-import org.candour.domain.journal.JournalEvent.EndorsementGiven;
-import org.candour.domain.journal.JournalEvent.Recommended;
-import org.candour.domain.journal.JournalEvent.ReviewOpened;
-import org.candour.domain.journal.JournalEvent.StepDone;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
+import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReviewEvent.CaseOpened;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 
 /**
  * The categories of case change reported to API clients and webhooks. Codes are never removed, and

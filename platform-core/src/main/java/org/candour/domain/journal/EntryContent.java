@@ -1,4 +1,7 @@
 package org.candour.domain.journal;
 
+import org.candour.domain.storage.Stored;
+
 /** The part of an entry that is hashed. */
+@Stored
 public record EntryContent(EntryMetadata stamp, JournalEvent what, Verdict verdict) {}

@@ -1,11 +1,13 @@
 package org.candour.domain.journal;
 
 import java.util.Optional;
+import org.candour.domain.storage.Stored;
 
 /**
  * A flag attached to an entry when it is validated. It names no person and contains no personal
  * data.
  */
+@Stored
 public record EntryFlag(Kind kind, Optional<String> rule, String says) {
   /** The kind of flag. */
   public enum Kind {

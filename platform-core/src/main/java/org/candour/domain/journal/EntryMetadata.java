@@ -2,6 +2,7 @@ package org.candour.domain.journal;
 
 import java.time.Instant;
 import org.candour.domain.body.Actor;
+import org.candour.domain.storage.Stored;
 import org.candour.domain.time.EventTime;
 
 /**
@@ -12,6 +13,7 @@ import org.candour.domain.time.EventTime;
  * @param framework the framework version it was validated against
  * @param calendar the calendar version it was validated against
  */
+@Stored
 public record EntryMetadata(
     EventTime happened,
     Instant recorded,

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.ChairTurn;
 import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 
 /**
@@ -21,6 +22,7 @@ import org.candour.domain.tenancy.PersonId;
  * @param filled the number of holders of each seat that day, by seat; empty if not recorded
  * @param aside the posts and agencies of those who stood aside, which a rota of chairs skips
  */
+@Stored
 public record Sitting(
     String body,
     String meeting,

@@ -1,7 +1,7 @@
 package org.candour.domain.journal;
 
 /** An event that concerns one step of a review. */
-public interface StepEvent {
+public sealed interface StepEvent extends JournalEvent permits DecisionEvent, ProgressEvent {
   String review();
 
   String step();

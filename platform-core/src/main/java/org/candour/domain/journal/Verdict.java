@@ -3,6 +3,7 @@ package org.candour.domain.journal;
 import java.util.List;
 import java.util.Map;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.storage.Stored;
 
 /**
  * The result of validating an entry once, against the versions in its metadata.
@@ -10,6 +11,7 @@ import org.candour.domain.criteria.Finding;
  * @param criteria the result of every sub-condition at that time, by rule id. It omits the values,
  *     so it survives erasure
  */
+@Stored
 public record Verdict(boolean effective, List<EntryFlag> marks, Map<String, Finding> criteria) {
   public Verdict {
     marks = List.copyOf(marks);

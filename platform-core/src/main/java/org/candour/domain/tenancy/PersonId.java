@@ -1,9 +1,11 @@
 package org.candour.domain.tenancy;
 
 import java.util.Optional;
+import org.candour.domain.storage.Stored;
 import org.jspecify.annotations.Nullable;
 
 /** A person's id, as known to the sign-in. It identifies them but implies no permissions. */
+@Stored
 public record PersonId(String value) {
   /** The maximum length of an id, in characters. */
   public static final int LONGEST = 80;

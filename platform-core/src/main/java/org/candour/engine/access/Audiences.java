@@ -3,7 +3,32 @@ package org.candour.engine.access;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AppointmentEvent;
+import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.CalendarEvent;
+import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DutyEvent;
+import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.PersonEvent;
+import org.candour.domain.journal.PolicyEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.RestoreEvent;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.SamplingEvent;
+import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.journal.WebhookEvent;
 
 /**
  * The audience of every kind of journal entry. There is no default: a kind that is missing here
@@ -15,121 +40,121 @@ public final class Audiences {
           Map.entry(
               Audience.REVIEW,
               List.of(
-                  JournalEvent.CaseOpened.class,
-                  JournalEvent.GoesByVersion.class,
-                  JournalEvent.DeclarationsMade.class,
-                  JournalEvent.ScrutinyNoted.class,
-                  JournalEvent.ChallengeAnswered.class)),
+                  ReviewEvent.CaseOpened.class,
+                  CaseMigrationEvent.GoesByVersion.class,
+                  AccessEvent.DeclarationsMade.class,
+                  ScrutinyEvent.ScrutinyNoted.class,
+                  ScrutinyEvent.ChallengeAnswered.class)),
           Map.entry(
               Audience.REFERRAL,
-              List.of(JournalEvent.ReviewOpened.class, JournalEvent.FactsRecorded.class)),
+              List.of(ReviewEvent.ReviewOpened.class, ReviewEvent.FactsRecorded.class)),
           Map.entry(
               Audience.AGENCY,
               List.of(
-                  JournalEvent.AgenciesNamed.class,
-                  JournalEvent.AgenciesAsked.class,
-                  JournalEvent.TakesPart.class,
-                  JournalEvent.TakesPartNoLonger.class)),
+                  AgencyEvent.AgenciesNamed.class,
+                  AgencyEvent.AgenciesAsked.class,
+                  AccessEvent.TakesPart.class,
+                  AccessEvent.TakesPartNoLonger.class)),
           Map.entry(
               Audience.TASK,
               List.of(
-                  JournalEvent.StepDone.class,
-                  JournalEvent.NoticeSent.class,
-                  JournalEvent.DayPlanned.class,
-                  JournalEvent.Extended.class)),
+                  ProgressEvent.StepDone.class,
+                  ProgressEvent.NoticeSent.class,
+                  ProgressEvent.DayPlanned.class,
+                  ProgressEvent.Extended.class)),
           Map.entry(
               Audience.DELIBERATION,
               List.of(
-                  JournalEvent.SittingPlanned.class,
-                  JournalEvent.SittingCalledOff.class,
-                  JournalEvent.DecisionMade.class,
-                  JournalEvent.EndorsementGiven.class,
-                  JournalEvent.Agreed.class,
-                  JournalEvent.DisagreementRaised.class,
-                  JournalEvent.DisagreementEscalated.class,
-                  JournalEvent.DisagreementSettled.class,
-                  JournalEvent.AttendanceCorrected.class)),
+                  ProgressEvent.SittingPlanned.class,
+                  ProgressEvent.SittingCalledOff.class,
+                  DecisionEvent.DecisionMade.class,
+                  DecisionEvent.EndorsementGiven.class,
+                  DecisionEvent.Agreed.class,
+                  DecisionEvent.DisagreementRaised.class,
+                  DecisionEvent.DisagreementEscalated.class,
+                  DecisionEvent.DisagreementSettled.class,
+                  DecisionEvent.AttendanceCorrected.class)),
           Map.entry(
               Audience.ACTION,
               List.of(
-                  JournalEvent.Recommended.class,
-                  JournalEvent.ActionAgreed.class,
-                  JournalEvent.ActionReported.class,
-                  JournalEvent.ActionChanged.class,
-                  JournalEvent.ActionAnswered.class,
-                  JournalEvent.ActionsReminded.class)),
-          Map.entry(Audience.ATTACHMENT, List.of(JournalEvent.FileAttached.class)),
+                  ActionPlanEvent.Recommended.class,
+                  ActionPlanEvent.ActionAgreed.class,
+                  ActionPlanEvent.ActionReported.class,
+                  ActionPlanEvent.ActionChanged.class,
+                  ActionPlanEvent.ActionAnswered.class,
+                  ActionPlanEvent.ActionsReminded.class)),
+          Map.entry(Audience.ATTACHMENT, List.of(FileEvent.FileAttached.class)),
           Map.entry(
               Audience.AMENDED_ENTRY,
-              List.of(JournalEvent.Corrected.class, JournalEvent.RecordAnswered.class)),
+              List.of(CorrectionEvent.Corrected.class, CorrectionEvent.RecordAnswered.class)),
           Map.entry(
               Audience.CASE_STATUS,
-              List.of(JournalEvent.CaseSetAside.class, JournalEvent.RetentionEnded.class)),
+              List.of(ReviewEvent.CaseSetAside.class, RetentionEvent.RetentionEnded.class)),
           Map.entry(
               Audience.CONFLICT_MANAGERS,
-              List.of(JournalEvent.ConflictDeclared.class, JournalEvent.ConflictEnded.class)),
+              List.of(AccessEvent.ConflictDeclared.class, AccessEvent.ConflictEnded.class)),
           Map.entry(
               Audience.ACCESS_MANAGERS,
               List.of(
-                  JournalEvent.AccessAsked.class,
-                  JournalEvent.AccessGiven.class,
-                  JournalEvent.AccessRefused.class,
-                  JournalEvent.AnswerAgreed.class,
-                  JournalEvent.AccessEnded.class)),
+                  AccessEvent.AccessAsked.class,
+                  AccessEvent.AccessGiven.class,
+                  AccessEvent.AccessRefused.class,
+                  AccessEvent.AnswerAgreed.class,
+                  AccessEvent.AccessEnded.class)),
           Map.entry(
               Audience.RETENTION_MANAGERS,
-              List.of(JournalEvent.HoldPlaced.class, JournalEvent.HoldLifted.class)),
+              List.of(RetentionEvent.HoldPlaced.class, RetentionEvent.HoldLifted.class)),
           Map.entry(
               Audience.MEETING,
               List.of(
-                  JournalEvent.MeetingCalled.class,
-                  JournalEvent.MeetingMoved.class,
-                  JournalEvent.MeetingCalledOff.class,
-                  JournalEvent.Arrived.class,
-                  JournalEvent.Departed.class,
-                  JournalEvent.ChairTaken.class,
-                  JournalEvent.DutyDone.class)),
+                  MeetingEvent.MeetingCalled.class,
+                  MeetingEvent.MeetingMoved.class,
+                  MeetingEvent.MeetingCalledOff.class,
+                  AttendanceEvent.Arrived.class,
+                  AttendanceEvent.Departed.class,
+                  AttendanceEvent.ChairTaken.class,
+                  DutyEvent.DutyDone.class)),
           Map.entry(
               Audience.AGENDA_ITEM,
               List.of(
-                  JournalEvent.ItemListed.class,
-                  JournalEvent.InterestDeclared.class,
-                  JournalEvent.Invited.class,
-                  JournalEvent.InvitationEnded.class,
-                  JournalEvent.ItemConcluded.class)),
+                  AgendaEvent.ItemListed.class,
+                  AgendaEvent.InterestDeclared.class,
+                  AgendaEvent.Invited.class,
+                  AgendaEvent.InvitationEnded.class,
+                  AgendaEvent.ItemConcluded.class)),
           Map.entry(
               Audience.MEETING_PAPERS,
               List.of(
-                  JournalEvent.MeetingLinked.class,
-                  JournalEvent.MeetingAnswered.class,
-                  JournalEvent.MeetingFileAttached.class,
-                  JournalEvent.MinutesSent.class,
-                  JournalEvent.MinutesAnswered.class)),
+                  MeetingEvent.MeetingLinked.class,
+                  MeetingEvent.MeetingAnswered.class,
+                  MeetingEvent.MeetingFileAttached.class,
+                  MinutesEvent.MinutesSent.class,
+                  MinutesEvent.MinutesAnswered.class)),
           Map.entry(
               Audience.AUDITORS,
               List.of(
-                  JournalEvent.ValuesErased.class,
-                  JournalEvent.PersonNamed.class,
-                  JournalEvent.PersonInvited.class,
-                  JournalEvent.InvitationAccepted.class,
-                  JournalEvent.InvitationWithdrawn.class,
-                  JournalEvent.AccountConfirmationRequested.class,
-                  JournalEvent.AccountConfirmed.class,
-                  JournalEvent.AccountDeclined.class,
-                  JournalEvent.HowToReach.class,
-                  JournalEvent.Appointed.class,
-                  JournalEvent.AppointmentEnded.class,
-                  JournalEvent.SampleDrawn.class,
-                  JournalEvent.PolicySent.class,
-                  JournalEvent.PolicyApproved.class,
-                  JournalEvent.PolicyReturned.class,
-                  JournalEvent.PolicyWithdrawn.class,
-                  JournalEvent.ReadingConfirmed.class,
-                  JournalEvent.ProgramTold.class,
-                  JournalEvent.DatabaseRestored.class,
-                  JournalEvent.DaysClosed.class,
-                  JournalEvent.DaysOpened.class,
-                  JournalEvent.DaysAnswered.class)));
+                  ErasureEvent.ValuesErased.class,
+                  PersonEvent.PersonNamed.class,
+                  InvitationEvent.PersonInvited.class,
+                  InvitationEvent.InvitationAccepted.class,
+                  InvitationEvent.InvitationWithdrawn.class,
+                  InvitationEvent.AccountConfirmationRequested.class,
+                  InvitationEvent.AccountConfirmed.class,
+                  InvitationEvent.AccountDeclined.class,
+                  PersonEvent.HowToReach.class,
+                  AppointmentEvent.Appointed.class,
+                  AppointmentEvent.AppointmentEnded.class,
+                  SamplingEvent.SampleDrawn.class,
+                  PolicyEvent.PolicySent.class,
+                  PolicyEvent.PolicyApproved.class,
+                  PolicyEvent.PolicyReturned.class,
+                  PolicyEvent.PolicyWithdrawn.class,
+                  PolicyEvent.ReadingConfirmed.class,
+                  WebhookEvent.ProgramTold.class,
+                  RestoreEvent.DatabaseRestored.class,
+                  CalendarEvent.DaysClosed.class,
+                  CalendarEvent.DaysOpened.class,
+                  CalendarEvent.DaysAnswered.class)));
 
   private static final Map<Class<? extends JournalEvent>, Audience> BY_KIND =
       KINDS.entrySet().stream()

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.JournalEvent.ConflictEnded;
+import org.candour.domain.journal.AccessEvent.ConflictEnded;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;

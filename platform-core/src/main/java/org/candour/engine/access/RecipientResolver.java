@@ -12,7 +12,7 @@ import org.candour.domain.body.Post;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.ActionAgreed;
-import org.candour.domain.journal.JournalEvent.ActionChanged;
-import org.candour.domain.journal.JournalEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 

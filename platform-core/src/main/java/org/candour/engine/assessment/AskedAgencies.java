@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.domain.body.Register;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.body.Register;
 import org.candour.domain.form.Option;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.validation.KnownEntry;

@@ -1,7 +1,7 @@
 package org.candour.engine.assessment;
 
 import java.util.Optional;
-import org.candour.domain.journal.JournalEvent.CaseSetAside;
+import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 

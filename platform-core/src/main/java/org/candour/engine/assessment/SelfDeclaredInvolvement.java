@@ -2,7 +2,7 @@ package org.candour.engine.assessment;
 
 import java.util.Optional;
 import org.candour.domain.framework.FrameworkHistory;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.validation.KnownEntry;
 

@@ -3,8 +3,8 @@ package org.candour.engine.calendar;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.journal.CalendarEvent.DaysClosed;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.DaysClosed;
 import org.candour.domain.time.WorkingCalendar;
 
 /**

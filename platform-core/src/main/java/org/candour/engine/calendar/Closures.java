@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.journal.CalendarEvent.DaysAnswered;
+import org.candour.domain.journal.CalendarEvent.DaysClosed;
+import org.candour.domain.journal.CalendarEvent.DaysOpened;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.DaysAnswered;
-import org.candour.domain.journal.JournalEvent.DaysClosed;
-import org.candour.domain.journal.JournalEvent.DaysOpened;
 import org.candour.engine.calendar.Closure.State;
 
 /** All of a partnership's closures, past and present, in the order entered. */

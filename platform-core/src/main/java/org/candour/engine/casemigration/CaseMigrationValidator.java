@@ -2,8 +2,8 @@ package org.candour.engine.casemigration;
 
 import java.util.Set;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.JournalEvent.GoesByVersion;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;

@@ -2,8 +2,8 @@ package org.candour.engine.casemigration;
 
 import java.util.List;
 import java.util.Map;
+import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.GoesByVersion;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.CaseFile;

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.engine.assessment.Assessment.Attention;
 import org.candour.engine.assessment.Assessment.WorkListItem;
 import org.candour.engine.assessment.CaseJournalIndex;

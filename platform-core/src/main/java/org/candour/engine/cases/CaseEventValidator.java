@@ -5,36 +5,36 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
+import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
+import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
+import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.AgenciesAsked;
-import org.candour.domain.journal.JournalEvent.AgenciesNamed;
-import org.candour.domain.journal.JournalEvent.Agreed;
-import org.candour.domain.journal.JournalEvent.AttendanceCorrected;
-import org.candour.domain.journal.JournalEvent.CaseOpened;
-import org.candour.domain.journal.JournalEvent.ChallengeAnswered;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.DayPlanned;
-import org.candour.domain.journal.JournalEvent.DecisionMade;
-import org.candour.domain.journal.JournalEvent.DisagreementEscalated;
-import org.candour.domain.journal.JournalEvent.DisagreementRaised;
-import org.candour.domain.journal.JournalEvent.DisagreementSettled;
-import org.candour.domain.journal.JournalEvent.EndorsementGiven;
-import org.candour.domain.journal.JournalEvent.Extended;
-import org.candour.domain.journal.JournalEvent.FactsRecorded;
-import org.candour.domain.journal.JournalEvent.FileAttached;
-import org.candour.domain.journal.JournalEvent.GoesByVersion;
-import org.candour.domain.journal.JournalEvent.NoticeSent;
-import org.candour.domain.journal.JournalEvent.OfRecord;
-import org.candour.domain.journal.JournalEvent.RecordAnswered;
-import org.candour.domain.journal.JournalEvent.RetentionEnded;
-import org.candour.domain.journal.JournalEvent.ReviewOpened;
-import org.candour.domain.journal.JournalEvent.ScrutinyNoted;
-import org.candour.domain.journal.JournalEvent.SittingCalledOff;
-import org.candour.domain.journal.JournalEvent.SittingPlanned;
-import org.candour.domain.journal.JournalEvent.StepDone;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.ProgressEvent.DayPlanned;
+import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.NoticeSent;
+import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
+import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.RetentionEvent.RetentionEnded;
+import org.candour.domain.journal.ReviewEvent.CaseOpened;
+import org.candour.domain.journal.ReviewEvent.FactsRecorded;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
@@ -167,9 +167,9 @@ public final class CaseEventValidator {
         ScrutinyValidator.validateErasure(valuesErased, caseFile, judgement);
         judgement.addViolation(RetentionValidator.heldInCase(caseFile.journal()));
       }
-    } else if (event instanceof OfRecord ofRecord) {
+    } else if (event instanceof RetentionEvent retentionEvent) {
       new RetentionValidator(context.authority(), context.proposal(), judgement)
-          .validate(ofRecord, caseFile.journal(), context.assessment());
+          .validate(retentionEvent, caseFile.journal(), context.assessment());
     } else if (event instanceof AttendanceCorrected attendanceCorrected) {
       validateAttendanceCorrection(attendanceCorrected, context, caseFile, judgement);
     } else if (event instanceof Agreed agreed) {

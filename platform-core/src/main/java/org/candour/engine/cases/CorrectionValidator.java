@@ -7,19 +7,19 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.AttendanceCorrected;
-import org.candour.domain.journal.JournalEvent.CaseOpened;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.FactsRecorded;
-import org.candour.domain.journal.JournalEvent.GoesByVersion;
-import org.candour.domain.journal.JournalEvent.OfRecord;
-import org.candour.domain.journal.JournalEvent.ReviewOpened;
-import org.candour.domain.journal.JournalEvent.ScrutinyNoted;
-import org.candour.domain.journal.JournalEvent.StepDone;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReviewEvent.CaseOpened;
+import org.candour.domain.journal.ReviewEvent.FactsRecorded;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -97,7 +97,7 @@ final class CorrectionValidator {
 
   private static void validateValue(
       Corrected corrected, JournalEvent event, CaseContext context, ValidationResult judgement) {
-    if (event instanceof OfRecord) {
+    if (event instanceof RetentionEvent) {
       judgement.addViolation(
           Reason.integrity(
                   "place", "A hold, its lifting and an erasure stay as they were recorded.")

@@ -2,9 +2,9 @@ package org.candour.engine.cases;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.DecisionMade;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.DecisionOption;

@@ -2,9 +2,9 @@ package org.candour.engine.cases;
 
 import java.util.Optional;
 import org.candour.domain.criteria.Facts;
-import org.candour.domain.journal.JournalEvent.DisagreementEscalated;
-import org.candour.domain.journal.JournalEvent.DisagreementRaised;
-import org.candour.domain.journal.JournalEvent.DisagreementSettled;
+import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
+import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;

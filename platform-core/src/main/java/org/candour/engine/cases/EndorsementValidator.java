@@ -2,8 +2,8 @@ package org.candour.engine.cases;
 
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.domain.journal.JournalEvent.Agreed;
-import org.candour.domain.journal.JournalEvent.EndorsementGiven;
+import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;

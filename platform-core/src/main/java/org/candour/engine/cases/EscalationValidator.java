@@ -2,7 +2,7 @@ package org.candour.engine.cases;
 
 import java.util.Optional;
 import org.candour.domain.criteria.Facts;
-import org.candour.domain.journal.JournalEvent.DisagreementEscalated;
+import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;

@@ -5,15 +5,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.DayPlanned;
-import org.candour.domain.journal.JournalEvent.DecisionMade;
-import org.candour.domain.journal.JournalEvent.DisagreementSettled;
-import org.candour.domain.journal.JournalEvent.EndorsementGiven;
-import org.candour.domain.journal.JournalEvent.Extended;
-import org.candour.domain.journal.JournalEvent.SittingPlanned;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ProgressEvent.DayPlanned;
+import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Step;
@@ -88,7 +89,7 @@ record EventOrderValidator(ReviewStatus review) {
     if (!corrected.field().equals(Corrected.HAPPENED) || when.isEmpty() || what.isEmpty()) {
       return;
     }
-    if (what.get() instanceof JournalEvent.ReviewOpened opened) {
+    if (what.get() instanceof ReviewEvent.ReviewOpened opened) {
       Assessment now = context.assessment();
       boolean first = now.reviews().stream().findFirst().equals(now.review(opened.review()));
       Stream.concat(

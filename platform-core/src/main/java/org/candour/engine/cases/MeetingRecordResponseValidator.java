@@ -2,8 +2,8 @@ package org.candour.engine.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.domain.journal.JournalEvent.RecordAnswered;
-import org.candour.domain.journal.JournalEvent.RecordAnswered.Answer;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;

@@ -13,7 +13,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.SeatResolver;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Constitution;
-import org.candour.domain.journal.JournalEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.quorum.QuorumVerdict;

@@ -3,14 +3,14 @@ package org.candour.engine.cases;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.AttendanceCorrected;
-import org.candour.domain.journal.JournalEvent.CaseSetAside;
-import org.candour.domain.journal.JournalEvent.ChallengeAnswered;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.OfRecord;
-import org.candour.domain.journal.JournalEvent.ScrutinyNoted;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReviewEvent.CaseSetAside;
+import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
@@ -50,7 +50,7 @@ final class MistakenCaseValidator {
   static boolean isStillAllowed(JournalEvent event) {
     return event instanceof Corrected
         || event instanceof ValuesErased
-        || event instanceof OfRecord
+        || event instanceof RetentionEvent
         || event instanceof AttendanceCorrected
         || event instanceof ScrutinyNoted
         || event instanceof ChallengeAnswered

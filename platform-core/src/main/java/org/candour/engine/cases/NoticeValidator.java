@@ -1,8 +1,8 @@
 package org.candour.engine.cases;
 
 import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.JournalEvent.NoticeSent;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ProgressEvent.NoticeSent;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;

@@ -1,8 +1,8 @@
 package org.candour.engine.cases;
 
 import java.util.Set;
-import org.candour.domain.journal.JournalEvent.TakesPart;
-import org.candour.domain.journal.JournalEvent.TakesPartNoLonger;
+import org.candour.domain.journal.AccessEvent.TakesPart;
+import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;

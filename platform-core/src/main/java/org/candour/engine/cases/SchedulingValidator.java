@@ -1,9 +1,9 @@
 package org.candour.engine.cases;
 
 import java.util.Optional;
-import org.candour.domain.journal.JournalEvent.DayPlanned;
-import org.candour.domain.journal.JournalEvent.SittingCalledOff;
-import org.candour.domain.journal.JournalEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.DayPlanned;
+import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
+import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;

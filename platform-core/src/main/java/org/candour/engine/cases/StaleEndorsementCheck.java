@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;

@@ -1,7 +1,7 @@
 package org.candour.engine.decisions;
 
 import java.util.List;
-import org.candour.domain.journal.JournalEvent.AttendanceCorrected;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.Sitting;
 import org.candour.engine.validation.KnownEntry;
 

@@ -12,7 +12,7 @@ import org.candour.domain.body.SeatResolver;
 import org.candour.domain.body.SeatingResult;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.JournalEvent.Arrived;
+import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.cases.CaseEventValidator;
 import org.candour.engine.validation.ValidationResult;

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
-import org.candour.domain.journal.JournalEvent.MeetingCalled;
+import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.validation.KnownEntry;

@@ -3,27 +3,27 @@ package org.candour.engine.meetings;
 import java.time.Instant;
 import java.util.Optional;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AgendaEvent.InterestDeclared;
+import org.candour.domain.journal.AgendaEvent.InvitationEnded;
+import org.candour.domain.journal.AgendaEvent.Invited;
+import org.candour.domain.journal.AgendaEvent.ItemConcluded;
+import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.AttendanceEvent.Arrived;
+import org.candour.domain.journal.AttendanceEvent.ChairTaken;
+import org.candour.domain.journal.AttendanceEvent.Departed;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DutyEvent.DutyDone;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Arrived;
-import org.candour.domain.journal.JournalEvent.ChairTaken;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.Departed;
-import org.candour.domain.journal.JournalEvent.DutyDone;
-import org.candour.domain.journal.JournalEvent.InterestDeclared;
-import org.candour.domain.journal.JournalEvent.InvitationEnded;
-import org.candour.domain.journal.JournalEvent.Invited;
-import org.candour.domain.journal.JournalEvent.ItemConcluded;
-import org.candour.domain.journal.JournalEvent.ItemListed;
-import org.candour.domain.journal.JournalEvent.MeetingAnswered;
-import org.candour.domain.journal.JournalEvent.MeetingCalled;
-import org.candour.domain.journal.JournalEvent.MeetingCalledOff;
-import org.candour.domain.journal.JournalEvent.MeetingFileAttached;
-import org.candour.domain.journal.JournalEvent.MeetingLinked;
-import org.candour.domain.journal.JournalEvent.MeetingMoved;
-import org.candour.domain.journal.JournalEvent.MinutesAnswered;
-import org.candour.domain.journal.JournalEvent.MinutesSent;
-import org.candour.domain.journal.JournalEvent.OfRecord;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
+import org.candour.domain.journal.MeetingEvent.MeetingCalled;
+import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
+import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
+import org.candour.domain.journal.MeetingEvent.MeetingLinked;
+import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
+import org.candour.domain.journal.MinutesEvent.MinutesSent;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.files.AttachmentValidator;
@@ -60,8 +60,9 @@ record BodyEventValidator(
       if (isBusinessUnit()) {
         judgement.addViolation(RetentionValidator.heldInBody(valuesErased, bodyFile.journal()));
       }
-    } else if (event instanceof OfRecord ofRecord) {
-      new RetentionValidator(authority, proposal, judgement).validate(ofRecord, bodyFile.journal());
+    } else if (event instanceof RetentionEvent retentionEvent) {
+      new RetentionValidator(authority, proposal, judgement)
+          .validate(retentionEvent, bodyFile.journal());
     } else if (event instanceof MeetingAnswered meetingAnswered) {
       meeting(meetingAnswered.meeting(), proposal.now())
           .ifPresent(m -> invitation(m).validateReply(meetingAnswered));

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.OfRecord;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.EntryFactory;
@@ -60,6 +60,6 @@ public record BodyProposalValidator(BodyFile bodyFile, Proposal proposal) {
   private boolean isRetentionOnly() {
     return !bodyFile.journal().isEmpty()
         && proposal.what().stream()
-            .allMatch(event -> event instanceof OfRecord || event instanceof ValuesErased);
+            .allMatch(event -> event instanceof RetentionEvent || event instanceof ValuesErased);
   }
 }

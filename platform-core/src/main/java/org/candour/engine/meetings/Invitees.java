@@ -22,8 +22,8 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.MeetingAnswered;
-import org.candour.domain.journal.JournalEvent.MeetingMoved;
+import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
+import org.candour.domain.journal.MeetingEvent.MeetingMoved;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.KnownEntry;
 

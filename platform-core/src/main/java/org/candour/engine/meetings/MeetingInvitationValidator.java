@@ -2,8 +2,8 @@ package org.candour.engine.meetings;
 
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.MeetingAnswered;
-import org.candour.domain.journal.JournalEvent.MeetingLinked;
+import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
+import org.candour.domain.journal.MeetingEvent.MeetingLinked;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.Invitees.Invitee;

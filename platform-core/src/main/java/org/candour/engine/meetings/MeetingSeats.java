@@ -11,7 +11,7 @@ import org.candour.domain.body.Register;
 import org.candour.domain.body.SeatResolver;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Facts;
-import org.candour.domain.journal.JournalEvent.Arrived;
+import org.candour.domain.journal.AttendanceEvent.Arrived;
 
 /**
  * Assigns attendees to the seats they may take for a case. Attendees are shown by post or seat,

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.appointment.Appointments;
-import org.candour.domain.journal.JournalEvent.ChairTaken;
+import org.candour.domain.journal.AttendanceEvent.ChairTaken;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.validation.KnownEntry;

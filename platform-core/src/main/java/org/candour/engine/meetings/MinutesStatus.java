@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.MinutesAnswered;
-import org.candour.domain.journal.JournalEvent.MinutesSent;
+import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
+import org.candour.domain.journal.MinutesEvent.MinutesSent;
 import org.candour.domain.tenancy.PersonId;
 
 /**

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.domain.journal.AttendanceEvent.Arrived;
+import org.candour.domain.journal.AttendanceEvent.ChairTaken;
+import org.candour.domain.journal.AttendanceEvent.Departed;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Arrived;
-import org.candour.domain.journal.JournalEvent.ChairTaken;
-import org.candour.domain.journal.JournalEvent.Departed;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.KnownEntry;
 

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.JournalEvent.AgenciesAsked;
+import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Reason;

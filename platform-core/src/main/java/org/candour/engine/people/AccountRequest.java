@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.AccountConfirmationRequested;
-import org.candour.domain.journal.JournalEvent.AccountConfirmed;
-import org.candour.domain.journal.JournalEvent.AccountDeclined;
-import org.candour.domain.journal.JournalEvent.InvitationAccepted;
-import org.candour.domain.journal.JournalEvent.InvitationWithdrawn;
+import org.candour.domain.journal.InvitationEvent.AccountConfirmationRequested;
+import org.candour.domain.journal.InvitationEvent.AccountConfirmed;
+import org.candour.domain.journal.InvitationEvent.AccountDeclined;
+import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
+import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.KnownEntry;
 

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 
 /**
  * An appointment's current status, from the journal.

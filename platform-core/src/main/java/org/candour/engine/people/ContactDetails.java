@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.tenancy.PersonId;
 
 /**

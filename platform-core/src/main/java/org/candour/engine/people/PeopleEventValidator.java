@@ -13,18 +13,18 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.AppointmentEvent.Appointed;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
+import org.candour.domain.journal.CalendarEvent.DaysAnswered;
+import org.candour.domain.journal.CalendarEvent.DaysClosed;
+import org.candour.domain.journal.CalendarEvent.DaysOpened;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Appointed;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.DaysAnswered;
-import org.candour.domain.journal.JournalEvent.DaysClosed;
-import org.candour.domain.journal.JournalEvent.DaysOpened;
-import org.candour.domain.journal.JournalEvent.OfRecord;
-import org.candour.domain.journal.JournalEvent.PersonNamed;
-import org.candour.domain.journal.JournalEvent.ProgramTold;
-import org.candour.domain.journal.JournalEvent.SampleDrawn;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.SamplingEvent.SampleDrawn;
+import org.candour.domain.journal.WebhookEvent.ProgramTold;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -70,12 +70,14 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
         RetentionValidator.heldAmong(valuesErased, people().entries().values())
             .forEach(judgement::addViolation);
       }
-    } else if (event instanceof OfRecord ofRecord) {
+    } else if (event instanceof RetentionEvent retentionEvent) {
       new RetentionValidator(context.authority(), context.proposal(), judgement)
           .validate(
-              ofRecord,
+              retentionEvent,
               policy ->
-                  ofRecord.person().flatMap(person -> people().retentionStatus(person, policy)));
+                  retentionEvent
+                      .person()
+                      .flatMap(person -> people().retentionStatus(person, policy)));
     } else if (event instanceof Corrected corrected) {
       validateWithdrawal(corrected);
     } else if (!new InvitedPersonValidator(context, judgement).validateIfHandled(event)

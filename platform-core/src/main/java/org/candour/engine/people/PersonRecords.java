@@ -9,13 +9,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.journal.AppointmentEvent.Appointed;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
+import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Appointed;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
-import org.candour.domain.journal.JournalEvent.HowToReach;
-import org.candour.domain.journal.JournalEvent.OfRecord;
-import org.candour.domain.journal.JournalEvent.PersonNamed;
+import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.retention.RetentionStatus;
@@ -60,13 +62,15 @@ public record PersonRecords(Roster roster, Map<PersonId, List<JournalEntry>> ent
     if (event instanceof Appointed appointed) {
       return Optional.of(appointed.person());
     }
-    if (event instanceof JournalEvent.AccountConfirmationRequested request) {
+    if (event instanceof InvitationEvent.AccountConfirmationRequested request) {
       return Optional.of(request.invited()); // an account that was not confirmed has no record
     }
     if (event instanceof AppointmentEnded appointmentEnded) {
       return Optional.ofNullable(byAppointment.get(appointmentEnded.appointment()));
     }
-    return event instanceof OfRecord ofRecord ? ofRecord.person() : Optional.empty();
+    return event instanceof RetentionEvent retentionEvent
+        ? retentionEvent.person()
+        : Optional.empty();
   }
 
   /**
@@ -75,7 +79,7 @@ public record PersonRecords(Roster roster, Map<PersonId, List<JournalEntry>> ent
    */
   public boolean hasPersonalData(PersonId person) {
     return entries.getOrDefault(person, List.of()).stream()
-        .filter(entry -> !(entry.what() instanceof JournalEvent.ValuesErased))
+        .filter(entry -> !(entry.what() instanceof ErasureEvent.ValuesErased))
         .anyMatch(entry -> !RetentionStatus.personal(entry).isEmpty());
   }
 

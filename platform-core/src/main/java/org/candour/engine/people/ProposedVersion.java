@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.PolicyApproved;
-import org.candour.domain.journal.JournalEvent.PolicyReturned;
-import org.candour.domain.journal.JournalEvent.PolicySent;
-import org.candour.domain.journal.JournalEvent.PolicyWithdrawn;
+import org.candour.domain.journal.PolicyEvent.PolicyApproved;
+import org.candour.domain.journal.PolicyEvent.PolicyReturned;
+import org.candour.domain.journal.PolicyEvent.PolicySent;
+import org.candour.domain.journal.PolicyEvent.PolicyWithdrawn;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 

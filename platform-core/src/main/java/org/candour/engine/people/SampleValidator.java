@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.JournalEvent.SampleDrawn;
+import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;

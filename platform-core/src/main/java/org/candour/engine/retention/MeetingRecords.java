@@ -10,20 +10,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.AttendanceEvent.Arrived;
+import org.candour.domain.journal.AttendanceEvent.ChairTaken;
+import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Arrived;
-import org.candour.domain.journal.JournalEvent.ChairTaken;
-import org.candour.domain.journal.JournalEvent.Erasure;
-import org.candour.domain.journal.JournalEvent.ItemListed;
-import org.candour.domain.journal.JournalEvent.MeetingCalled;
-import org.candour.domain.journal.JournalEvent.MeetingCalledOff;
-import org.candour.domain.journal.JournalEvent.MeetingFileAttached;
-import org.candour.domain.journal.JournalEvent.MeetingLinked;
-import org.candour.domain.journal.JournalEvent.MeetingMoved;
-import org.candour.domain.journal.JournalEvent.MinutesAnswered;
-import org.candour.domain.journal.JournalEvent.MinutesSent;
-import org.candour.domain.journal.JournalEvent.OfRecord;
+import org.candour.domain.journal.MeetingEvent.MeetingCalled;
+import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
+import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
+import org.candour.domain.journal.MeetingEvent.MeetingLinked;
+import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
+import org.candour.domain.journal.MinutesEvent.MinutesSent;
+import org.candour.domain.journal.RetentionEvent;
 
 /** Groups a body's journal by meeting, for retention. */
 public final class MeetingRecords {
@@ -114,6 +114,8 @@ public final class MeetingRecords {
     if (event instanceof ChairTaken chairTaken) {
       return Optional.of(chairTaken.meeting());
     }
-    return event instanceof OfRecord ofRecord ? ofRecord.meeting() : Optional.empty();
+    return event instanceof RetentionEvent retentionEvent
+        ? retentionEvent.meeting()
+        : Optional.empty();
   }
 }

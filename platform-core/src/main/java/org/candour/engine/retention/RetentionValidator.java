@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Erasure;
-import org.candour.domain.journal.JournalEvent.HoldLifted;
-import org.candour.domain.journal.JournalEvent.HoldPlaced;
-import org.candour.domain.journal.JournalEvent.OfRecord;
-import org.candour.domain.journal.JournalEvent.RetentionEnded;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.RetentionEvent.HoldLifted;
+import org.candour.domain.journal.RetentionEvent.HoldPlaced;
+import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
@@ -55,14 +55,14 @@ public record RetentionValidator(
   }
 
   /** Validates the event for a case. */
-  public void validate(OfRecord what, List<JournalEntry> journal, Assessment now) {
+  public void validate(RetentionEvent what, List<JournalEntry> journal, Assessment now) {
     if (mayAct()) {
       validate(what, RetentionStatus.of(journal, now, retention()));
     }
   }
 
   /** Validates the event for a meeting in a body's journal. */
-  public void validate(OfRecord what, List<JournalEntry> journal) {
+  public void validate(RetentionEvent what, List<JournalEntry> journal) {
     String meeting = what.meeting().orElse("");
     List<JournalEntry> entries = MeetingRecords.in(journal).get(meeting);
     if (entries == null) {
@@ -74,7 +74,7 @@ public record RetentionValidator(
 
   /** Validates the event for a person in a partnership's journal. */
   public void validate(
-      OfRecord what, Function<RetentionRules, Optional<RetentionStatus>> ofPerson) {
+      RetentionEvent what, Function<RetentionRules, Optional<RetentionStatus>> ofPerson) {
     if (mayAct()) {
       ofPerson
           .apply(retention())
@@ -102,7 +102,7 @@ public record RetentionValidator(
     return runs;
   }
 
-  private void validate(OfRecord what, RetentionStatus standing) {
+  private void validate(RetentionEvent what, RetentionStatus standing) {
     if (what instanceof HoldPlaced holdPlaced) {
       requireReason(holdPlaced, "Say why the record is put on hold.");
       judgement.addViolation(
@@ -130,8 +130,9 @@ public record RetentionValidator(
   }
 
   private void requireReason(JournalEvent event, String asked) {
-    if (!(event.answers().get(OfRecord.REASON) instanceof Value.Text why) || why.text().isBlank()) {
-      judgement.addViolation(Reason.input(OfRecord.REASON, asked));
+    if (!(event.answers().get(RetentionEvent.REASON) instanceof Value.Text why)
+        || why.text().isBlank()) {
+      judgement.addViolation(Reason.input(RetentionEvent.REASON, asked));
     }
   }
 

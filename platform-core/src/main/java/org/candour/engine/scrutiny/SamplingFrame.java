@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.CaseFile;
@@ -17,6 +18,7 @@ import org.candour.engine.participants.AccessRecord;
  * @param concept the review type in the shared vocabulary; empty for any
  * @param to the last day, not before the first
  */
+@Stored
 public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> concept) {
 
   /**

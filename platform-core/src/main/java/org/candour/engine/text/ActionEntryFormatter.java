@@ -10,13 +10,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
+import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.ActionAgreed;
-import org.candour.domain.journal.JournalEvent.ActionAnswered;
-import org.candour.domain.journal.JournalEvent.ActionChanged;
-import org.candour.domain.journal.JournalEvent.ActionReported;
-import org.candour.domain.journal.JournalEvent.ActionsReminded;
-import org.candour.domain.journal.JournalEvent.Recommended;
 import org.candour.domain.time.LondonTime;
 
 /**

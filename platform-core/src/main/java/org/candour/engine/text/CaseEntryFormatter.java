@@ -12,9 +12,12 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
@@ -122,7 +125,7 @@ public record CaseEntryFormatter(
         .forEach(fields::add);
     values.keySet().stream()
         // the withdrawal marker is not an answer
-        .filter(id -> !id.equals(JournalEvent.Corrected.WITHDRAWN))
+        .filter(id -> !id.equals(CorrectionEvent.Corrected.WITHDRAWN))
         .filter(id -> fields.stream().noneMatch(f -> f.id().equals(id)))
         .sorted()
         .map(CaseEntryFormatter::builtInField)
@@ -136,9 +139,9 @@ public record CaseEntryFormatter(
         id,
         switch (id) {
           case "why", "reason" -> "Reason";
-          case JournalEvent.ScrutinyNoted.TEXT -> "In their words";
-          case JournalEvent.Corrected.HAPPENED -> "It happened";
-          case JournalEvent.ValuesErased.DRAFTS -> "Drafts erased";
+          case ScrutinyEvent.ScrutinyNoted.TEXT -> "In their words";
+          case CorrectionEvent.Corrected.HAPPENED -> "It happened";
+          case ErasureEvent.ValuesErased.DRAFTS -> "Drafts erased";
           default -> FrameworkNames.builtInLabel(id);
         },
         Optional.empty(),
@@ -154,8 +157,8 @@ public record CaseEntryFormatter(
   private List<PathwayQuestion> questions(JournalEntry entry) {
     String step = text(entry).step();
     boolean referral =
-        entry.what() instanceof JournalEvent.ReviewOpened
-            || entry.what() instanceof JournalEvent.Corrected;
+        entry.what() instanceof ReviewEvent.ReviewOpened
+            || entry.what() instanceof CorrectionEvent.Corrected;
     return step.isEmpty() && !referral ? List.of() : questions(step, frameworkOf(entry));
   }
 

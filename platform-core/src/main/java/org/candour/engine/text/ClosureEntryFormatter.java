@@ -3,11 +3,11 @@ package org.candour.engine.text;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.journal.CalendarEvent.DaysAnswered;
+import org.candour.domain.journal.CalendarEvent.DaysClosed;
+import org.candour.domain.journal.CalendarEvent.DaysOpened;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.DaysAnswered;
-import org.candour.domain.journal.JournalEvent.DaysClosed;
-import org.candour.domain.journal.JournalEvent.DaysOpened;
 import org.candour.domain.time.LondonTime;
 
 /** Describes entries about a partnership's office closures. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.Corrected;
 import org.candour.domain.time.EventTime;
 
 /**

@@ -10,8 +10,9 @@ import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Sentence;
 
 /** Looks up the framework's display names for the ids in entries. */
@@ -36,10 +37,10 @@ public final class FrameworkNames {
   /** Returns the label of a built-in answer that no framework defines. */
   static String builtInLabel(String id) {
     return switch (id) {
-      case JournalEvent.AgenciesAsked.WORDS -> "Words of the business unit";
-      case JournalEvent.Recommended.TEXT -> "Recommendation";
-      case JournalEvent.ActionAgreed.TEXT -> "What is to be done";
-      case JournalEvent.ActionReported.TEXT -> "What was done";
+      case AgencyEvent.AgenciesAsked.WORDS -> "Words of the business unit";
+      case ActionPlanEvent.Recommended.TEXT -> "Recommendation";
+      case ActionPlanEvent.ActionAgreed.TEXT -> "What is to be done";
+      case ActionPlanEvent.ActionReported.TEXT -> "What was done";
       case "reason", "why" -> "Reason";
       case AttachedFile.NAME -> "File";
       case AttachedFile.HASH -> "SHA-256 of the file";

@@ -10,26 +10,26 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AppointmentEvent.Appointed;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded.Because;
 import org.candour.domain.journal.ChangeKind;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.InvitationEvent.AccountConfirmationRequested;
+import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
+import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
+import org.candour.domain.journal.InvitationEvent.PersonInvited;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.AccountConfirmationRequested;
-import org.candour.domain.journal.JournalEvent.Appointed;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded.Because;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.DatabaseRestored;
-import org.candour.domain.journal.JournalEvent.HoldPlaced;
-import org.candour.domain.journal.JournalEvent.HowToReach;
-import org.candour.domain.journal.JournalEvent.InvitationAccepted;
-import org.candour.domain.journal.JournalEvent.InvitationWithdrawn;
-import org.candour.domain.journal.JournalEvent.OfRecord;
-import org.candour.domain.journal.JournalEvent.PersonInvited;
-import org.candour.domain.journal.JournalEvent.PersonNamed;
-import org.candour.domain.journal.JournalEvent.ProgramTold;
-import org.candour.domain.journal.JournalEvent.RetentionEnded;
-import org.candour.domain.journal.JournalEvent.SampleDrawn;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
+import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.RetentionEvent.HoldPlaced;
+import org.candour.domain.journal.RetentionEvent.RetentionEnded;
+import org.candour.domain.journal.SamplingEvent.SampleDrawn;
+import org.candour.domain.journal.WebhookEvent.ProgramTold;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
@@ -131,8 +131,8 @@ public record PartnershipEntryFormatter(
     if (event instanceof ValuesErased) {
       return "Personal answers erased";
     }
-    if (event instanceof OfRecord ofRecord) {
-      String whose = ofRecord.person().map(this::name).orElse("");
+    if (event instanceof RetentionEvent retentionEvent) {
+      String whose = retentionEvent.person().map(this::name).orElse("");
       return event instanceof RetentionEnded
           ? "Somebody who had left was erased as past their time"
           : (event instanceof HoldPlaced ? "Put on hold: " : "Hold lifted: ") + whose;
@@ -246,7 +246,7 @@ public record PartnershipEntryFormatter(
           .map(e -> label(e.field()) + ", in entry " + e.place() + ".")
           .toList();
     }
-    if (event instanceof OfRecord) {
+    if (event instanceof RetentionEvent) {
       return event instanceof HoldPlaced
           ? List.of("Nothing that is known of them can be erased.")
           : List.of();

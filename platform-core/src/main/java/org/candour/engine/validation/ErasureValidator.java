@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.Erasure;
-import org.candour.domain.journal.JournalEvent.ValuesErased;
 import org.candour.domain.rule.Reason;
 
 /**

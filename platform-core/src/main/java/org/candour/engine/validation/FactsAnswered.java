@@ -5,12 +5,12 @@ import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.DecisionMade;
-import org.candour.domain.journal.JournalEvent.DisagreementSettled;
-import org.candour.domain.journal.JournalEvent.EndorsementGiven;
-import org.candour.domain.journal.JournalEvent.ReviewOpened;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 
 /**
  * Extracts the case facts from an entry's answers. A question with the same id as a fact sets that

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.RecordAnswered;
 import org.candour.domain.time.EventTime;
 
 /** An entry with later corrections applied. The stored entry itself remains as it was validated. */

@@ -1,10 +1,10 @@
 package org.candour.engine.validation;
 
 import java.util.List;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.DecisionMade;
-import org.candour.domain.journal.JournalEvent.DisagreementSettled;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewStepKey;
 
 /**

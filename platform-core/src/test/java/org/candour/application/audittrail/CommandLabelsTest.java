@@ -1,29 +1,29 @@
 package org.candour.application.audittrail;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.application.command.Command;
+import org.candour.application.command.SealedTypes;
 import org.candour.application.command.StoredNames;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A refused command")
 class CommandLabelsTest {
-
   @Test
   void has_a_label_for_every_command_type() {
-    Set<String> all =
-        kinds(Command.class).map(StoredNames::of).collect(Collectors.toCollection(TreeSet::new));
-    assertEquals(all, new TreeSet<>(CommandLabels.known()));
+    assertThat(SealedTypes.leaves(Command.class).map(StoredNames::of))
+        .isNotEmpty()
+        .allSatisfy(name -> assertThat(CommandLabels.label(name)).isNotBlank().isNotEqualTo(name));
   }
 
-  private static Stream<Class<?>> kinds(Class<?> type) {
-    return type.isInterface()
-        ? Stream.of(type.getPermittedSubclasses()).flatMap(CommandLabelsTest::kinds)
-        : Stream.of(type);
+  @Test
+  void is_described_by_its_annotation() {
+    assertThat(CommandLabels.label("Refer")).isEqualTo("Refer a case");
+  }
+
+  @Test
+  void falls_back_to_the_stored_name_of_an_unknown_command() {
+    assertThat(CommandLabels.label("FromANewerRelease")).isEqualTo("FromANewerRelease");
   }
 }

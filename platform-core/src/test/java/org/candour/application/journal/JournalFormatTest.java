@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.command.SealedTypes;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
@@ -29,15 +29,91 @@ import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.AccessEvent.AccessAsked;
+import org.candour.domain.journal.AccessEvent.AccessEnded;
+import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.AccessRefused;
+import org.candour.domain.journal.AccessEvent.ConflictDeclared;
+import org.candour.domain.journal.AccessEvent.ConflictEnded;
+import org.candour.domain.journal.AccessEvent.DeclarationsMade;
+import org.candour.domain.journal.AccessEvent.TakesPart;
+import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
+import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
+import org.candour.domain.journal.AgendaEvent.InterestDeclared;
+import org.candour.domain.journal.AgendaEvent.InvitationEnded;
+import org.candour.domain.journal.AgendaEvent.Invited;
+import org.candour.domain.journal.AgendaEvent.ItemConcluded;
+import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.AppointmentEvent.Appointed;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.AttendanceEvent.Arrived;
+import org.candour.domain.journal.AttendanceEvent.ChairTaken;
+import org.candour.domain.journal.AttendanceEvent.Departed;
+import org.candour.domain.journal.CalendarEvent.DaysAnswered;
+import org.candour.domain.journal.CalendarEvent.DaysClosed;
+import org.candour.domain.journal.CalendarEvent.DaysOpened;
+import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
+import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryContent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.*;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
+import org.candour.domain.journal.MeetingEvent.MeetingCalled;
+import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
+import org.candour.domain.journal.MeetingEvent.MeetingLinked;
+import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
+import org.candour.domain.journal.MinutesEvent.MinutesSent;
+import org.candour.domain.journal.PersonEvent;
+import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.PolicyEvent.PolicyApproved;
+import org.candour.domain.journal.PolicyEvent.PolicyReturned;
+import org.candour.domain.journal.PolicyEvent.PolicySent;
+import org.candour.domain.journal.PolicyEvent.PolicyWithdrawn;
+import org.candour.domain.journal.PolicyEvent.ReadingConfirmed;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProgressEvent.DayPlanned;
+import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
+import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReviewEvent.CaseOpened;
+import org.candour.domain.journal.ReviewEvent.CaseSetAside;
+import org.candour.domain.journal.ReviewEvent.FactsRecorded;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.journal.SamplingEvent.SampleDrawn;
+import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.journal.Verdict;
+import org.candour.domain.journal.WebhookEvent;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
@@ -123,10 +199,10 @@ class JournalFormatTest {
         new SittingCalledOff("review-1", "decide", "panel", "m1", "i1"),
         new CaseSetAside(Optional.of("NS-2026-0001"), ANSWERS),
         new GoesByVersion(3, Set.of("review-1")),
-        new JournalEvent.FileAttached(
+        new FileEvent.FileAttached(
             Optional.of("review-1"), Optional.of("returns"), Optional.of("police"), FILE, ANSWERS),
-        new JournalEvent.MeetingFileAttached("m1", FILE, ANSWERS),
-        new JournalEvent.AgenciesAsked(
+        new MeetingEvent.MeetingFileAttached("m1", FILE, ANSWERS),
+        new AgencyEvent.AgenciesAsked(
             "review-1",
             "returns",
             Set.of("police"),
@@ -147,9 +223,9 @@ class JournalFormatTest {
         new ActionChanged(
             "action-1", "police", Optional.empty(), LocalDate.of(2026, 4, 1), ANSWERS),
         new ActionsReminded(Set.of("action-1")),
-        new JournalEvent.NoticeSent("review-1", "notice", Set.of(MO)),
+        new ProgressEvent.NoticeSent("review-1", "notice", Set.of(MO)),
         new ActionAnswered("action-1", true, ANSWERS),
-        new JournalEvent.ProgramTold("c1", "cases.example.org", Set.of("case-referred"), true),
+        new WebhookEvent.ProgramTold("c1", "cases.example.org", Set.of("case-referred"), true),
         new DatabaseRestored("r1", NOW.instant(), 4, 7, "00ff"),
         new TakesPart("police", MO, true),
         new TakesPartNoLonger("police", MO),
@@ -160,9 +236,9 @@ class JournalFormatTest {
         new AccessGiven(MO, LocalDate.of(2026, 4, 1), ANSWERS),
         new AccessRefused(MO, ANSWERS),
         new AccessEnded(MO, ANSWERS),
-        new JournalEvent.AnswerAgreed(
+        new AccessEvent.AnswerAgreed(
             MO,
-            JournalEvent.AnswerAgreed.Reply.GIVE,
+            AccessEvent.AnswerAgreed.Reply.GIVE,
             Optional.of(LocalDate.of(2026, 4, 1)),
             ANSWERS),
         new Invited("m1", "i1", MO),
@@ -188,13 +264,14 @@ class JournalFormatTest {
         new ItemConcluded("m1", "i1", "review"),
         new DutyDone("audit", ANSWERS),
         new PersonNamed(MO, ANSWERS),
-        new JournalEvent.PersonInvited(new PersonId("invited 1")),
-        new JournalEvent.InvitationAccepted(new PersonId("invited 1"), MO),
-        new JournalEvent.InvitationWithdrawn(new PersonId("invited 1")),
-        new JournalEvent.AccountConfirmationRequested(new PersonId("invited 1"), MO, true, ANSWERS),
-        new JournalEvent.AccountConfirmed(7),
-        new JournalEvent.AccountDeclined(7),
-        new JournalEvent.HowToReach(MO, ANSWERS),
+        new InvitationEvent.PersonInvited(new PersonId("invited 1")),
+        new InvitationEvent.InvitationAccepted(new PersonId("invited 1"), MO),
+        new InvitationEvent.InvitationWithdrawn(new PersonId("invited 1")),
+        new InvitationEvent.AccountConfirmationRequested(
+            new PersonId("invited 1"), MO, true, ANSWERS),
+        new InvitationEvent.AccountConfirmed(7),
+        new InvitationEvent.AccountDeclined(7),
+        new PersonEvent.HowToReach(MO, ANSWERS),
         new Appointed(
             "a1",
             MO,
@@ -220,9 +297,9 @@ class JournalFormatTest {
         new PolicyWithdrawn(3, "00ff", ANSWERS),
         new ReadingConfirmed("NS-H-1", "Working days"),
         new DaysClosed(LocalDate.of(2026, 12, 24), LocalDate.of(2026, 12, 31), "Staff training"),
-        new JournalEvent.HoldPlaced(Optional.of("m1"), Optional.empty(), ANSWERS),
-        new JournalEvent.HoldLifted(Optional.empty(), Optional.of(new PersonId("mo")), ANSWERS),
-        new JournalEvent.RetentionEnded(Optional.empty(), Optional.empty()),
+        new RetentionEvent.HoldPlaced(Optional.of("m1"), Optional.empty(), ANSWERS),
+        new RetentionEvent.HoldLifted(Optional.empty(), Optional.of(new PersonId("mo")), ANSWERS),
+        new RetentionEvent.RetentionEnded(Optional.empty(), Optional.empty()),
         new DaysOpened(7, false, ANSWERS),
         new DaysAnswered(8, true, ANSWERS));
   }
@@ -323,7 +400,7 @@ class JournalFormatTest {
   @Test
   void are_known_for_every_kind_of_entry() {
     Set<Class<?>> tried = everyKind().map(Object::getClass).collect(Collectors.toSet());
-    assertEquals(Set.copyOf(Arrays.asList(JournalEvent.class.getPermittedSubclasses())), tried);
+    assertEquals(SealedTypes.leaves(JournalEvent.class).collect(Collectors.toSet()), tried);
   }
 
   @Test

@@ -3,20 +3,14 @@ package org.candour.engine.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.Stream;
+import org.candour.application.command.SealedTypes;
 import org.candour.domain.journal.JournalEvent;
 import org.junit.jupiter.api.Test;
 
 class AudiencesTest {
-  private static Stream<Class<?>> kinds(Class<?> type) {
-    return type.isSealed()
-        ? Stream.of(type.getPermittedSubclasses()).flatMap(AudiencesTest::kinds)
-        : Stream.of(type);
-  }
-
   @Test
   void every_kind_of_journal_entry_has_an_audience() {
-    assertThat(kinds(JournalEvent.class)).isNotEmpty().allSatisfy(Audiences::of);
+    assertThat(SealedTypes.leaves(JournalEvent.class)).isNotEmpty().allSatisfy(Audiences::of);
   }
 
   @Test

@@ -16,9 +16,10 @@ import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.ActionAgreed;
-import org.candour.domain.journal.JournalEvent.Recommended;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -86,7 +87,7 @@ public class CaseVisibilityFilterTest {
   }
 
   private static JournalEvent decides(String step, String option) {
-    return new JournalEvent.DecisionMade(
+    return new DecisionEvent.DecisionMade(
         "r1",
         step,
         option,

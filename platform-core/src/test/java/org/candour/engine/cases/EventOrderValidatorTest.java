@@ -11,9 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.engine.CaseScenario;
 import org.candour.engine.PeopleFixtures;
 import org.candour.engine.validation.Ruling;
@@ -68,7 +69,7 @@ class EventOrderValidatorTest {
   class A_meeting {
     private boolean listed(String startsAt) {
       JournalEvent planned =
-          new JournalEvent.SittingPlanned(
+          new ProgressEvent.SittingPlanned(
               "r1", "what-next", "panel", "m1", "i1", at(startsAt), Map.of());
       return returned.by(PeopleFixtures.MANAGER).ask(EntryBasis.ACT, returned.now(), planned)
           instanceof Ruling.Admitted;

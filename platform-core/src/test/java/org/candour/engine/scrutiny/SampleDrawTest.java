@@ -17,7 +17,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.engine.CaseScenario;
 import org.candour.engine.Engine;
 import org.candour.engine.PeopleFixtures;
@@ -197,7 +197,7 @@ class SampleDrawTest {
               .on("Tue 3 Mar 2026 9:00")
               .by(PeopleFixtures.MANAGER)
               .does(
-                  new JournalEvent.ConflictDeclared(
+                  new AccessEvent.ConflictDeclared(
                       PeopleFixtures.SCRUTINEER, Map.of("reason", new Value.Text("A cousin."))));
       SamplingFrame year = frame("2026-01-01", "2026-12-31");
       assertFalse(includes(year, closed));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -89,7 +90,7 @@ class AuthorityTest {
       MeetingScenario done =
           of(new FrameworkHistory(List.of(before, since)), BodyFile.NO_BODY)
               .by(PeopleFixtures.SCRUTINEER)
-              .reports(BEFORE, new JournalEvent.DutyDone("audit", Map.of()));
+              .reports(BEFORE, new DutyEvent.DutyDone("audit", Map.of()));
       JournalEvent back = CaseScenario.withdraws(1);
       assertTrue(forOthers(done.by(PeopleFixtures.DIRECTOR).isRefusedToReport(BEFORE, back)));
       assertEquals(

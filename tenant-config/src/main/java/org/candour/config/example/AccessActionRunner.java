@@ -3,6 +3,7 @@ package org.candour.config.example;
 import java.time.LocalDate;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.participants.AccessRecord;
@@ -29,13 +30,13 @@ record AccessActionRunner(ExampleCommand.Access act) {
     PersonId person = ExamplePeople.person(act.person());
     LocalDate until = act.until().orElseGet(runner.run()::today);
     return switch (act.what()) {
-      case "asked" -> new JournalEvent.AccessAsked(person, REASON);
-      case "given" -> new JournalEvent.AccessGiven(person, until, Map.of());
-      case "refused" -> new JournalEvent.AccessRefused(person, REASON);
-      case "ended" -> new JournalEvent.AccessEnded(person, Map.of());
-      case "conflict" -> new JournalEvent.ConflictDeclared(person, Map.of());
-      case "conflict ended" -> new JournalEvent.ConflictEnded(person, Map.of());
-      default -> new JournalEvent.DeclarationsMade(person, act.declarations());
+      case "asked" -> new AccessEvent.AccessAsked(person, REASON);
+      case "given" -> new AccessEvent.AccessGiven(person, until, Map.of());
+      case "refused" -> new AccessEvent.AccessRefused(person, REASON);
+      case "ended" -> new AccessEvent.AccessEnded(person, Map.of());
+      case "conflict" -> new AccessEvent.ConflictDeclared(person, Map.of());
+      case "conflict ended" -> new AccessEvent.ConflictEnded(person, Map.of());
+      default -> new AccessEvent.DeclarationsMade(person, act.declarations());
     };
   }
 }

@@ -3,7 +3,7 @@ package org.candour.config.example;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -16,7 +16,7 @@ record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction deed) 
       return runner.submit(
           deed,
           runner.run().businessUnitMember(),
-          new JournalEvent.DisagreementRaised(
+          new DecisionEvent.DisagreementRaised(
               review(), disagree.step(), Map.of(), Optional.empty()));
     }
     return act instanceof ExampleCommand.Escalate escalate
@@ -43,7 +43,7 @@ record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction deed) 
         new ExampleActionRunner.OwnedStep(
             escalate.step(), resolver(runner.step(deed, escalate.step()))),
         sitting ->
-            new JournalEvent.DisagreementEscalated(
+            new DecisionEvent.DisagreementEscalated(
                 review(), escalate.step(), rung, Map.of(), sitting));
   }
 
@@ -55,7 +55,7 @@ record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction deed) 
         settle.meeting(),
         new ExampleActionRunner.OwnedStep(settle.step(), resolver(step)),
         sitting ->
-            new JournalEvent.DisagreementSettled(
+            new DecisionEvent.DisagreementSettled(
                 review(), settle.step(), settle.option(), answers, sitting, Optional.empty()));
   }
 

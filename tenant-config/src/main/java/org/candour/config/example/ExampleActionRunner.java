@@ -9,7 +9,11 @@ import java.util.Set;
 import java.util.function.Function;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -30,13 +34,13 @@ record ExampleActionRunner(ExampleRun run, Example example) {
       return refer(deed, refer);
     }
     if (act instanceof ExampleCommand.Say say) {
-      return submit(deed, run.businessUnitMember(), new JournalEvent.FactsRecorded(say.facts()));
+      return submit(deed, run.businessUnitMember(), new ReviewEvent.FactsRecorded(say.facts()));
     }
     if (act instanceof ExampleCommand.Involve involve) {
       return submit(
           deed,
           run.businessUnitMember(),
-          new JournalEvent.AgenciesNamed(review(deed), involve.agencies()));
+          new AgencyEvent.AgenciesNamed(review(deed), involve.agencies()));
     }
     if (act instanceof ExampleCommand.Appoint appoint) {
       return EngineReply.of(run.appoint(appoint.appointment(), appoint.declared(), deed.why()));
@@ -75,7 +79,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
       return submitAsOwner(
           deed,
           step.owner(),
-          new JournalEvent.EndorsementGiven(
+          new DecisionEvent.EndorsementGiven(
               review(deed),
               endorse.step(),
               endorse.outcome(),
@@ -102,7 +106,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
   }
 
   private JournalEvent extended(ExampleAction deed, Step step, ExampleCommand.Extend extend) {
-    return new JournalEvent.Extended(
+    return new ProgressEvent.Extended(
         review(deed, step),
         extend.step(),
         extend.rule(),
@@ -163,9 +167,9 @@ record ExampleActionRunner(ExampleRun run, Example example) {
             ? run.step(type(deed), plan.step()).takenBy(run.facts())
             : Optional.empty();
     return decides.orElse(null) instanceof Owner.OfBody body
-        ? new JournalEvent.SittingPlanned(
+        ? new ProgressEvent.SittingPlanned(
             review(deed), plan.step(), body.body(), "planned", "planned", on, Map.of())
-        : new JournalEvent.DayPlanned(review(deed, step), plan.step(), on);
+        : new ProgressEvent.DayPlanned(review(deed, step), plan.step(), on);
   }
 
   private EngineReply refer(ExampleAction deed, ExampleCommand.Refer refer) {
@@ -174,8 +178,8 @@ record ExampleActionRunner(ExampleRun run, Example example) {
             .orElseThrow(() -> new InvalidExampleException("There is no such review."));
     List<JournalEvent> what = new ArrayList<>();
     if (!run.isCaseOpened()) {
-      what.add(new JournalEvent.CaseOpened("EX-2026-0001"));
-      what.add(new JournalEvent.FactsRecorded(example.facts()));
+      what.add(new ReviewEvent.CaseOpened("EX-2026-0001"));
+      what.add(new ReviewEvent.FactsRecorded(example.facts()));
     }
     String by = deed.by().orElseGet(() -> referrer(type));
     String agency =
@@ -186,7 +190,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     org.candour.domain.criteria.Facts facts =
         run.isCaseOpened() ? run.facts() : new org.candour.domain.criteria.Facts(example.facts());
     what.add(
-        new JournalEvent.ReviewOpened(
+        new ReviewEvent.ReviewOpened(
             run.review(refer.type()),
             refer.type(),
             agency,
@@ -211,7 +215,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     return submit(
         deed,
         agency.orElseGet(() -> run.holderOf(step.owner())),
-        new JournalEvent.StepDone(
+        new ProgressEvent.StepDone(
             review(deed, step),
             otherDo.step(),
             agency,
@@ -241,7 +245,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
         decide.meeting(),
         new OwnedStep(decide.step(), Optional.of(step.owner())),
         sitting ->
-            new JournalEvent.DecisionMade(
+            new DecisionEvent.DecisionMade(
                 review(deed), decide.step(), decide.option(), answers, sitting, Optional.empty()));
   }
 

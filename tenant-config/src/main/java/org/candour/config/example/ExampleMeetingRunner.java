@@ -13,7 +13,10 @@ import org.candour.domain.body.Chair;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.quorum.SeatOccupancy;
 import org.candour.domain.quorum.vote.Poll;
@@ -48,18 +51,17 @@ record ExampleMeetingRunner(ExampleRun run) {
     String id = "meeting-" + (run.meetings() + 1);
     List<JournalEvent> what = new ArrayList<>();
     what.add(
-        new JournalEvent.MeetingCalled(
+        new MeetingEvent.MeetingCalled(
             id, deed.happened().orElse(new AtInstant(run.now())), MeetingMode.IN_ROOM));
-    what.add(
-        new JournalEvent.ItemListed(id, id + "-item", ExampleRun.CASE, of.review(), of.step()));
+    what.add(new AgendaEvent.ItemListed(id, id + "-item", ExampleRun.CASE, of.review(), of.step()));
     meeting.present().forEach((who, part) -> what.add(arrival(id, who, part, constitution)));
     meeting
         .chair()
         .filter(who -> !who.equals(NO_CHAIR))
-        .ifPresent(who -> what.add(new JournalEvent.ChairTaken(id, person(who))));
+        .ifPresent(who -> what.add(new AttendanceEvent.ChairTaken(id, person(who))));
     meeting
         .interests()
-        .forEach(who -> what.add(new JournalEvent.InterestDeclared(id, id + "-item", person(who))));
+        .forEach(who -> what.add(new AgendaEvent.InterestDeclared(id, id + "-item", person(who))));
     ExampleAction asTeam =
         new ExampleAction(
             deed.place(),
@@ -126,7 +128,7 @@ record ExampleMeetingRunner(ExampleRun run) {
 
   private JournalEvent arrival(
       String meeting, String who, ExampleCommand.Part part, Constitution constitution) {
-    return new JournalEvent.Arrived(
+    return new AttendanceEvent.Arrived(
         meeting,
         person(who),
         run.agencyOf(who),

@@ -21,11 +21,13 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
@@ -132,7 +134,7 @@ class DayOrderTest {
     for (int i = 0; i < pairs.length; i += 2) {
       facts.put(pairs[i], date(pairs[i + 1]));
     }
-    return submit(new JournalEvent.FactsRecorded(facts));
+    return submit(new ReviewEvent.FactsRecorded(facts));
   }
 
   private static String refusal(Ruling ruling) {
@@ -141,7 +143,7 @@ class DayOrderTest {
 
   @Test
   void are_refused_at_the_field_where_the_framework_sets_it() {
-    submit(new JournalEvent.CaseOpened("ES-1"));
+    submit(new ReviewEvent.CaseOpened("ES-1"));
     String wrong = "“Day of death” lies before “Date of birth”.";
     assertEquals(wrong, refusal(facts("born", "2019-03-04", "died-on", "2018-03-04")));
     assertInstanceOf(Ruling.Admitted.class, facts("born", "2019-03-04"));
@@ -153,19 +155,19 @@ class DayOrderTest {
 
   @Test
   void are_refused_in_a_correction_of_a_recorded_fact() {
-    submit(new JournalEvent.CaseOpened("ES-1"));
+    submit(new ReviewEvent.CaseOpened("ES-1"));
     facts("born", "2019-03-04");
     facts("born", "2019-03-05", "died-on", "2020-01-01");
-    Ruling older = submit(new JournalEvent.Corrected(2, "born", Map.of("born", date("2021"))));
+    Ruling older = submit(new CorrectionEvent.Corrected(2, "born", Map.of("born", date("2021"))));
     assertInstanceOf(Ruling.Admitted.class, older);
     assertEquals(
         "“Day of death” lies before “Date of birth”.",
-        refusal(submit(new JournalEvent.Corrected(3, "born", Map.of("born", date("2021"))))));
+        refusal(submit(new CorrectionEvent.Corrected(3, "born", Map.of("born", date("2021"))))));
   }
 
   @Test
   void are_flagged_where_only_an_age_is_tested_on_that_day() {
-    submit(new JournalEvent.CaseOpened("ES-1"));
+    submit(new ReviewEvent.CaseOpened("ES-1"));
     assertInstanceOf(Ruling.Admitted.class, facts("born", "2019-03-04", "harmed-on", "2019-01-02"));
     List<EntryFlag> marks = journal.get(1).verdict().marks();
     assertEquals(

@@ -24,10 +24,17 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Reason;
@@ -195,36 +202,37 @@ final class CaseDriver {
   CaseDriver refers(
       String type, String agency, Map<String, Value> facts, Map<String, Value> answers) {
     return does(
-        new JournalEvent.CaseOpened("T-2026-0001"),
-        new JournalEvent.FactsRecorded(facts),
-        new JournalEvent.ReviewOpened(REVIEW, type, agency, answers));
+        new ReviewEvent.CaseOpened("T-2026-0001"),
+        new ReviewEvent.FactsRecorded(facts),
+        new ReviewEvent.ReviewOpened(REVIEW, type, agency, answers));
   }
 
   JournalEvent done(String step) {
-    return new JournalEvent.StepDone(REVIEW, step, Optional.empty(), Optional.empty(), Map.of());
+    return new ProgressEvent.StepDone(REVIEW, step, Optional.empty(), Optional.empty(), Map.of());
   }
 
   JournalEvent done(String step, String answer) {
-    return new JournalEvent.StepDone(REVIEW, step, Optional.empty(), Optional.of(answer), Map.of());
+    return new ProgressEvent.StepDone(
+        REVIEW, step, Optional.empty(), Optional.of(answer), Map.of());
   }
 
   JournalEvent done(String step, Map<String, Value> answers) {
-    return new JournalEvent.StepDone(REVIEW, step, Optional.empty(), Optional.empty(), answers);
+    return new ProgressEvent.StepDone(REVIEW, step, Optional.empty(), Optional.empty(), answers);
   }
 
   JournalEvent returned(String step, String agency, String answer) {
-    return new JournalEvent.StepDone(
+    return new ProgressEvent.StepDone(
         REVIEW, step, Optional.of(agency), Optional.of(answer), Map.of());
   }
 
   /** Creates an involved agency's return. */
   JournalEvent returns(String step, String agency, Map<String, Value> answers) {
-    return new JournalEvent.StepDone(
+    return new ProgressEvent.StepDone(
         REVIEW, step, Optional.of(agency), Optional.of("return"), answers);
   }
 
   JournalEvent agencies(String... agencies) {
-    return new JournalEvent.AgenciesNamed(REVIEW, Set.of(agencies));
+    return new AgencyEvent.AgenciesNamed(REVIEW, Set.of(agencies));
   }
 
   /**
@@ -234,8 +242,8 @@ final class CaseDriver {
   String meeting(String body, String step, String... present) {
     String meeting = "m" + ++items;
     List<JournalEvent> what = new ArrayList<>();
-    what.add(new JournalEvent.MeetingCalled(meeting, new AtInstant(now), MeetingMode.IN_ROOM));
-    what.add(new JournalEvent.ItemListed(meeting, "i" + items, "case", REVIEW, step));
+    what.add(new MeetingEvent.MeetingCalled(meeting, new AtInstant(now), MeetingMode.IN_ROOM));
+    what.add(new AgendaEvent.ItemListed(meeting, "i" + items, "case", REVIEW, step));
     for (String person : present) {
       String agency =
           new Appointments(appointments)
@@ -243,7 +251,7 @@ final class CaseDriver {
                   .findFirst()
                   .orElse("");
       what.add(
-          new JournalEvent.Arrived(
+          new AttendanceEvent.Arrived(
               meeting,
               new PersonId(person),
               Optional.of(agency),
@@ -251,7 +259,7 @@ final class CaseDriver {
               AttendanceClass.MEMBER,
               MeetingMode.IN_ROOM));
     }
-    what.add(new JournalEvent.ChairTaken(meeting, new PersonId(present[0])));
+    what.add(new AttendanceEvent.ChairTaken(meeting, new PersonId(present[0])));
     Ruling ruling = Engine.validate(bodyFile(body), proposal(what));
     if (ruling instanceof Ruling.Refused refused) {
       throw new AssertionError("meeting refused: " + describe(refused.reasons()));
@@ -287,17 +295,17 @@ final class CaseDriver {
       Map<String, Value> answers,
       Vote... votes) {
     Sitting sitting = meetingStatus(body, meeting).items().get(0).sitting().voting(List.of(votes));
-    return new JournalEvent.DecisionMade(
+    return new DecisionEvent.DecisionMade(
         REVIEW, step, option, answers, Optional.of(sitting), Optional.empty());
   }
 
   JournalEvent decides(String step, String option, Map<String, Value> answers) {
-    return new JournalEvent.DecisionMade(
+    return new DecisionEvent.DecisionMade(
         REVIEW, step, option, answers, Optional.empty(), Optional.empty());
   }
 
   JournalEvent answers(String step, String outcome, Map<String, Value> answers) {
-    return new JournalEvent.EndorsementGiven(REVIEW, step, outcome, answers);
+    return new DecisionEvent.EndorsementGiven(REVIEW, step, outcome, answers);
   }
 
   Assessment assessment() {

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus.State;
 import org.junit.jupiter.api.BeforeEach;

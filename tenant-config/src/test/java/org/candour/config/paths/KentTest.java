@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.DisagreementRaised;
-import org.candour.domain.journal.JournalEvent.DisagreementSettled;
-import org.candour.domain.journal.JournalEvent.Extended;
-import org.candour.domain.journal.JournalEvent.StepDone;
+import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
@@ -86,10 +86,10 @@ class KentTest {
             .on("2026-03-25")
             .by("nurse")
             .refused(
-                new org.candour.domain.journal.JournalEvent.CaseOpened("T-2"),
-                new org.candour.domain.journal.JournalEvent.FactsRecorded(
+                new org.candour.domain.journal.ReviewEvent.CaseOpened("T-2"),
+                new org.candour.domain.journal.ReviewEvent.FactsRecorded(
                     Map.of("panel-notified", yes())),
-                new org.candour.domain.journal.JournalEvent.ReviewOpened(
+                new org.candour.domain.journal.ReviewEvent.ReviewOpened(
                     CaseDriver.REVIEW,
                     "rapid-review",
                     "hospitals",

@@ -17,8 +17,10 @@ import org.candour.config.FrameworkReader;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PartnershipId;
@@ -188,10 +190,11 @@ final class MiltonKeynesChildFixture {
   }
 
   private static JournalEvent fact(String name, Value value) {
-    return new JournalEvent.FactsRecorded(Map.of(name, value));
+    return new ReviewEvent.FactsRecorded(Map.of(name, value));
   }
 
   private static JournalEvent corrects(JournalEntry fact, Value value) {
-    return new JournalEvent.Corrected(fact.place(), "looked-after", Map.of("looked-after", value));
+    return new CorrectionEvent.Corrected(
+        fact.place(), "looked-after", Map.of("looked-after", value));
   }
 }

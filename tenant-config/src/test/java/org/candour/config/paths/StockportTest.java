@@ -10,7 +10,7 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.engine.assessment.StepStatus.State;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;

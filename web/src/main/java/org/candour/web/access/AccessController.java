@@ -18,7 +18,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.access.AccessView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.request.Caller;
 import org.candour.web.cases.CaseHeader;
@@ -89,8 +89,8 @@ public class AccessController {
     }
     CommandOptions terms = CommandOptionFields.options(formData);
     boolean together = view(caller).together().isPresent() && form.isAnswer();
-    Command.OnAccess command =
-        together ? Command.AgreeOnAccess.asMemberAgreement(form.command()) : form.command();
+    AccessCommand command =
+        together ? AccessCommand.AgreeOnAccess.asMemberAgreement(form.command()) : form.command();
     return OutcomePage.of(
         casework.access().execute(caller.who(), reference, command, terms),
         done ->

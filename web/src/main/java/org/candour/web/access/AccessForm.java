@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
@@ -78,18 +78,18 @@ record AccessForm(String action, FormData said) {
   }
 
   /** Builds the command. Call only after {@link #errors()} has returned no errors. */
-  Command.OnAccess command() {
+  AccessCommand command() {
     PersonId person = person().orElseThrow();
     String reason = said.text(REASON);
     return switch (action) {
-      case "give" -> new Command.GiveAccess(person, lastDay());
-      case "refuse" -> new Command.RefuseAccess(person, reason);
-      case "end" -> new Command.EndAccess(person, reason);
-      case CONTACT -> new Command.TakePart(person, said.text("agency"), true);
-      case ANSWERS -> new Command.TakePart(person, said.text("agency"), false);
-      case NO_LONGER -> new Command.EndPart(person, said.text("agency"));
-      case "conflict" -> new Command.DeclareConflict(person, reason);
-      default -> new Command.EndConflict(person, reason);
+      case "give" -> new AccessCommand.GiveAccess(person, lastDay());
+      case "refuse" -> new AccessCommand.RefuseAccess(person, reason);
+      case "end" -> new AccessCommand.EndAccess(person, reason);
+      case CONTACT -> new AccessCommand.TakePart(person, said.text("agency"), true);
+      case ANSWERS -> new AccessCommand.TakePart(person, said.text("agency"), false);
+      case NO_LONGER -> new AccessCommand.EndPart(person, said.text("agency"));
+      case "conflict" -> new AccessCommand.DeclareConflict(person, reason);
+      default -> new AccessCommand.EndConflict(person, reason);
     };
   }
 

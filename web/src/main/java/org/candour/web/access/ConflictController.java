@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.application.request.Caller;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
@@ -58,8 +58,8 @@ public class ConflictController {
     if (!wrong.isEmpty()) {
       return show(422, view, formData, wrong);
     }
-    Command.OnAccess command =
-        new Command.DeclareConflict(caller.who().person(), formData.text(REASON));
+    AccessCommand command =
+        new AccessCommand.DeclareConflict(caller.who().person(), formData.text(REASON));
     return OutcomePage.of(
         casework
             .access()

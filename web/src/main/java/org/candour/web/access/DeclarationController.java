@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.application.request.Caller;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
@@ -60,7 +60,7 @@ public class DeclarationController {
     if (declared.isEmpty()) {
       return show(422, view, List.of(FieldError.input(FIELD, "Choose what you declare")), "");
     }
-    Command.OnAccess command = new Command.Declare(caller.who().person(), declared);
+    AccessCommand command = new AccessCommand.Declare(caller.who().person(), declared);
     return OutcomePage.of(
         casework
             .access()

@@ -17,7 +17,7 @@ import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.access.AccessView.AgencyRepresentatives;
 import org.candour.application.actions.ActionView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.domain.rule.Reason;
@@ -89,7 +89,7 @@ public class ActionController {
           .actions()
           .report(view.caller().who(), view.reference(), filled.report(), terms);
     }
-    Command.OnCase command = filled.command().orElseThrow(NotFoundException::new);
+    CaseCommand command = filled.command().orElseThrow(NotFoundException::new);
     return casework.cases().execute(view.caller().who(), view.reference(), command, terms);
   }
 

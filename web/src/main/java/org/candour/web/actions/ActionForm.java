@@ -5,8 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.candour.application.command.Command;
-import org.candour.domain.journal.JournalEvent.ActionReported.Progress;
+import org.candour.application.command.ActionCommand;
+import org.candour.application.command.ActionReportCommand;
+import org.candour.application.command.CaseCommand;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.time.EventTime;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.DateInput;
@@ -52,16 +54,16 @@ record ActionForm(String action, FormData said) {
     return wrong;
   }
 
-  Command.ReportAction report() {
-    return new Command.ReportAction(action, progress().orElseThrow(), said.text(TEXT));
+  ActionReportCommand.ReportAction report() {
+    return new ActionReportCommand.ReportAction(action, progress().orElseThrow(), said.text(TEXT));
   }
 
   /** Returns the business unit's command, or empty if the form names no supported operation. */
-  Optional<Command.OnCase> command() {
+  Optional<CaseCommand> command() {
     return switch (said.text(DO)) {
-      case "accept" -> Optional.of(new Command.AnswerAction(action, true, Optional.empty()));
+      case "accept" -> Optional.of(new ActionCommand.AnswerAction(action, true, Optional.empty()));
       case "reopen" ->
-          Optional.of(new Command.AnswerAction(action, false, Optional.of(said.text(TEXT))));
+          Optional.of(new ActionCommand.AnswerAction(action, false, Optional.of(said.text(TEXT))));
       case "change" -> {
         ActionOwner owner = ActionOwner.parse(said.text(OWNER));
         yield DateInput.read(BY, said)
@@ -69,7 +71,7 @@ record ActionForm(String action, FormData said) {
             .map(EventTime::day)
             .map(
                 day ->
-                    new Command.ChangeAction(
+                    new ActionCommand.ChangeAction(
                         action, owner.agency(), owner.person(), day, said.text(REASON)));
       }
       default -> Optional.empty();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.candour.application.access.AccessView.AgencyRepresentatives;
 import org.candour.application.actions.ActionView;
-import org.candour.domain.journal.JournalEvent.ActionReported.Progress;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;

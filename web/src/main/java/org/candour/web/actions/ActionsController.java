@@ -17,7 +17,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.actions.ActionSearchCriteria;
-import org.candour.application.command.Command;
+import org.candour.application.command.ActionCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.request.Caller;
 import org.candour.domain.journal.EntryBasis;
@@ -93,7 +93,7 @@ public class ActionsController {
                     .execute(
                         caller.who(),
                         reference,
-                        new Command.RemindActions(actions),
+                        new ActionCommand.RemindActions(actions),
                         terms(formData, reference)));
     return PageResponses.redirectTo(
         ActionsPage.base(caller) + "?which=" + ActionSearchCriteria.ProgressFilter.OVERDUE.code(),

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
-import org.candour.application.command.Command.AgreeActions.Agreed;
+import org.candour.application.command.ActionCommand;
+import org.candour.application.command.ActionCommand.AgreeActions.Agreed;
+import org.candour.application.command.CaseCommand;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.web.form.CommandOptionFields;
@@ -77,10 +78,10 @@ record AddActionsForm(FormData said) {
     return wrong;
   }
 
-  Command.OnCase command() {
+  CaseCommand command() {
     String from = said.text(FROM);
     int end = from.indexOf('/');
-    return new Command.AgreeActions(
+    return new ActionCommand.AgreeActions(
         end < 0 ? from : from.substring(0, end),
         end < 0 ? Optional.empty() : Optional.of(from.substring(end + 1)),
         text(RECOMMENDATION),

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.candour.application.calendar.ClosureImpact;
-import org.candour.application.command.Command;
+import org.candour.application.command.CalendarCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.rule.Reason;
 import org.candour.web.common.Link;
@@ -49,9 +49,9 @@ record CloseDaysForm(Caller caller, FormData said) {
   }
 
   /** Builds the command. Call only after {@link #errors} has returned no errors. */
-  Command.CloseDays command() {
+  CalendarCommand.CloseDays command() {
     LocalDate from = day(FROM).orElseThrow();
-    return new Command.CloseDays(from, day(UNTIL).orElse(from), said.text(NAME));
+    return new CalendarCommand.CloseDays(from, day(UNTIL).orElse(from), said.text(NAME));
   }
 
   /** Builds the input page. */

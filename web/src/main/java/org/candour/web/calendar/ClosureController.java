@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.calendar.ClosureImpact;
 import org.candour.application.calendar.ClosureView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CalendarCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.calendar.Closure;
@@ -91,17 +91,17 @@ public class ClosureController {
                 reasons.stream().map(ClosureController::toFieldError).toList()));
   }
 
-  private static Command.OnDays command(Closure closure, FormData formData) {
+  private static CalendarCommand command(Closure closure, FormData formData) {
     String reason = formData.text(REASON);
     return closure
         .asked()
-        .<Command.OnDays>map(
+        .<CalendarCommand>map(
             entry ->
-                new Command.AnswerDays(
+                new CalendarCommand.AnswerDays(
                     entry.place(),
                     formData.is(ANSWER, "yes"),
                     Optional.of(reason).filter(r -> !r.isEmpty())))
-        .orElseGet(() -> new Command.OpenDays(closure.place(), reason));
+        .orElseGet(() -> new CalendarCommand.OpenDays(closure.place(), reason));
   }
 
   private static FieldError toFieldError(Reason reason) {

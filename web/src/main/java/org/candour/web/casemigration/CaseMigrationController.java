@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.candour.application.Casework;
 import org.candour.application.casemigration.DryRunService;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseMigrationCommand;
 import org.candour.application.policy.VersionView;
 import org.candour.application.request.Caller;
 import org.candour.domain.rule.Reason;
@@ -112,7 +112,7 @@ public class CaseMigrationController {
             .moves()
             .begin(
                 caller.who(),
-                new Command.MoveCases(version, chosen),
+                new CaseMigrationCommand.MoveCases(version, chosen),
                 CommandOptionFields.options(formData)),
         begun -> redirectToSelf(caller),
         (status, reasons) -> show(status, caller, 1, Set.copyOf(ticked), reasons));

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.request.Caller;
 import org.candour.domain.criteria.CaseSubject;
-import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.OpenedByMistake;

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.request.Caller;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.text.CaseEntryFormatter;
@@ -116,8 +116,8 @@ record CasePageFactory(CaseView view) {
 
   private String proofUrl(JournalEntry entry) {
     boolean decides =
-        entry.what() instanceof JournalEvent.DecisionMade
-            || entry.what() instanceof JournalEvent.DisagreementSettled;
+        entry.what() instanceof DecisionEvent.DecisionMade
+            || entry.what() instanceof DecisionEvent.DisagreementSettled;
     return decides
         ? CaseHeader.url(caller(), view.reference())
             + Urls.of("history", Long.toString(entry.place()), "proof")

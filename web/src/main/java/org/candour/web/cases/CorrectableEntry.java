@@ -3,9 +3,14 @@ package org.candour.web.cases;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.request.Caller;
+import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Corrected;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.engine.text.CorrectedEntry;
 import org.candour.web.common.Urls;
 
@@ -15,13 +20,13 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
   private static final Set<Class<?>> NOTHING_TO_CORRECT =
       Set.of(
           Corrected.class,
-          JournalEvent.ValuesErased.class,
-          JournalEvent.HoldPlaced.class,
-          JournalEvent.HoldLifted.class,
-          JournalEvent.RetentionEnded.class,
-          JournalEvent.GoesByVersion.class,
-          JournalEvent.AttendanceCorrected.class,
-          JournalEvent.CaseOpened.class);
+          ErasureEvent.ValuesErased.class,
+          RetentionEvent.HoldPlaced.class,
+          RetentionEvent.HoldLifted.class,
+          RetentionEvent.RetentionEnded.class,
+          CaseMigrationEvent.GoesByVersion.class,
+          DecisionEvent.AttendanceCorrected.class,
+          ReviewEvent.CaseOpened.class);
 
   /** Returns the entry with its corrections applied. */
   public CorrectedEntry corrected() {
@@ -37,14 +42,14 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
     return !NOTHING_TO_CORRECT.contains(entry.what().getClass())
         && !corrected().withdrawn()
         && view.erased().isEmpty()
-        && (entry.what() instanceof JournalEvent.ScrutinyNoted
+        && (entry.what() instanceof ScrutinyEvent.ScrutinyNoted
             ? own && caller.scrutinises()
             : own || (caller.runs() && !view.answered().contains(entry.place())));
   }
 
   /** Whether the entry may be withdrawn. The opening of a review may not. */
   public boolean mayBeWithdrawn() {
-    return !(entry.what() instanceof JournalEvent.ReviewOpened);
+    return !(entry.what() instanceof ReviewEvent.ReviewOpened);
   }
 
   /** Returns the URL of the correction form. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.domain.journal.JournalEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewEnding;

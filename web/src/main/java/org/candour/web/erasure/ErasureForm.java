@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.erasure.ErasureImpact;
 import org.candour.domain.rule.Reason;
 import org.candour.web.form.AnswerLine;
@@ -101,7 +101,8 @@ public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
   }
 
   /** As a page shows it. Only the confirmation page asks for the preview. */
-  public ErasurePage page(NextPage next, Function<Command.Erase, Optional<ErasureImpact>> preview) {
+  public ErasurePage page(
+      NextPage next, Function<ErasureCommand.Erase, Optional<ErasureImpact>> preview) {
     List<FieldError> wrong = next.wrong();
     ImpactSummary impact =
         next.template().equals(CHECK)
@@ -159,9 +160,9 @@ public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
         reason, field.equals("values") ? VALUE : field.equals(REASON) ? REASON : "");
   }
 
-  public Command.Erase command() {
-    return new Command.Erase(
-        chosen().stream().map(a -> new Command.Erase.Answer(a.place(), a.field())).toList(),
+  public ErasureCommand.Erase command() {
+    return new ErasureCommand.Erase(
+        chosen().stream().map(a -> new ErasureCommand.Erase.Answer(a.place(), a.field())).toList(),
         said.text(REASON));
   }
 }

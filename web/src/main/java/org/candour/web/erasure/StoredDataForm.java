@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.candour.application.command.Command;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.erasure.ErasureImpact;
 import org.candour.application.erasure.ErasureScope;
 import org.candour.application.erasure.ErasureService;
@@ -83,7 +83,8 @@ public record StoredDataForm(
           form,
           List.of(FieldError.input(SURE, "Confirm that you understand this cannot be undone")));
     }
-    Command.EraseItems command = new Command.EraseItems(selected(form), form.text(REASON));
+    ErasureCommand.EraseItems command =
+        new ErasureCommand.EraseItems(selected(form), form.text(REASON));
     return OutcomePage.of(
         erasure.erase(caller.who(), scope, command, CommandOptionFields.options(form)),
         remaining -> PageResponses.redirectTo(url(caller, scope), FlashMessage.ITEMS_ERASED),

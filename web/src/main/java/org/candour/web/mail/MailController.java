@@ -16,7 +16,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.MailCommand;
 import org.candour.application.mail.MailView;
 import org.candour.application.request.Caller;
 import org.candour.web.common.FlashMessage;
@@ -55,7 +55,7 @@ public class MailController {
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
     FormData formData = new FormData(sent);
-    Optional<Command.OnMail> command = MailPage.command(formData);
+    Optional<MailCommand> command = MailPage.command(formData);
     if (command.isEmpty()) {
       return show(422, caller, List.of(MailPage.chooseOne()), "");
     }
@@ -64,7 +64,7 @@ public class MailController {
         done ->
             PageResponses.redirectTo(
                 MailPage.address(caller),
-                command.get() instanceof Command.SendAgain
+                command.get() instanceof MailCommand.SendAgain
                     ? FlashMessage.SENT_AGAIN
                     : FlashMessage.RECORDED),
         (status, reasons) ->

@@ -3,7 +3,7 @@ package org.candour.web.mail;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.application.command.Command;
+import org.candour.application.command.MailCommand;
 import org.candour.application.mail.MailView;
 import org.candour.application.request.Caller;
 import org.candour.domain.time.LondonTime;
@@ -70,13 +70,13 @@ public record MailPage(
    * Builds the command from the submitted form, or returns empty if it names no supported
    * operation.
    */
-  static Optional<Command.OnMail> command(FormData formData) {
+  static Optional<MailCommand> command(FormData formData) {
     if (!formData.text(MAIL).isEmpty()) {
-      return Optional.of(new Command.SendAgain(formData.text(MAIL)));
+      return Optional.of(new MailCommand.SendAgain(formData.text(MAIL)));
     }
     boolean daily = formData.is(HOW, "daily");
     return daily || formData.is(HOW, "each")
-        ? Optional.of(new Command.ChooseMail(daily))
+        ? Optional.of(new MailCommand.ChooseMail(daily))
         : Optional.empty();
   }
 

@@ -15,8 +15,8 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.NewMeetingCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
@@ -91,7 +91,7 @@ public class AgendaController {
             .meetings()
             .call(
                 who,
-                new Command.CallMeeting(filled.body(), filled.startsAt(), filled.mode()),
+                new NewMeetingCommand.CallMeeting(filled.body(), filled.startsAt(), filled.mode()),
                 filled.item(),
                 terms)
         : casework.meetings().execute(who, filled.body(), filled.meeting(), filled.item(), terms);

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
 import org.candour.application.meetings.Challenge;
 import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows.MeetingRow;
@@ -178,7 +178,7 @@ record AgendaForm(
     return said.is("mode", "remote") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
   }
 
-  Command.ListItem item() {
-    return new Command.ListItem(view.reference(), review, step.step().id());
+  AgendaCommand.ListItem item() {
+    return new AgendaCommand.ListItem(view.reference(), review, step.step().id());
   }
 }

@@ -15,7 +15,8 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AttendanceCommand;
+import org.candour.application.command.MeetingCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.request.Caller;
 import org.candour.web.common.FlashMessage;
@@ -63,7 +64,7 @@ public class ArrivalController {
     if (!CommandOptionFields.hasVersionTag(formData)) {
       return show(428, open(security), List.of(CommandOptionFields.missingVersionError()));
     }
-    Command.OnMeeting command = new Command.CorrectAttendance(place);
+    MeetingCommand command = new AttendanceCommand.CorrectAttendance(place);
     return OutcomePage.of(
         casework
             .meetings()

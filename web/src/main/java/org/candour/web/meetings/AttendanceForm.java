@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
+import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.domain.body.AttendanceClass;
@@ -27,7 +28,7 @@ record AttendanceForm(MeetingView view, FormData said) {
   private static final Set<String> PLACES = Set.of("room", "online", AWAY);
 
   /** An attendance command and the field that it came from. */
-  record Change(Command.OnMeeting command, String control) {}
+  record Change(MeetingCommand command, String control) {}
 
   List<Change> changes() {
     return view.maySit().stream().flatMap(this::change).toList();
@@ -42,11 +43,12 @@ record AttendanceForm(MeetingView view, FormData said) {
       return Stream.empty();
     }
     if (where.equals(AWAY)) {
-      return Stream.of(new Change(new Command.Depart(person), control));
+      return Stream.of(new Change(new AttendanceCommand.Depart(person), control));
     }
-    Command.Arrive arrival = arrival(person, where, candidate);
+    AttendanceCommand.Arrive arrival = arrival(person, where, candidate);
     return Stream.of(
-        new Change(here.isPresent() ? new Command.AttendOtherwise(arrival) : arrival, control));
+        new Change(
+            here.isPresent() ? new AttendanceCommand.AttendOtherwise(arrival) : arrival, control));
   }
 
   /** Validates each person's location and attendance class. */
@@ -71,8 +73,8 @@ record AttendanceForm(MeetingView view, FormData said) {
                     : "Choose whether " + candidate.name() + " is there, and where"));
   }
 
-  private Command.Arrive arrival(PersonId person, String where, Candidate candidate) {
-    return new Command.Arrive(
+  private AttendanceCommand.Arrive arrival(PersonId person, String where, Candidate candidate) {
+    return new AttendanceCommand.Arrive(
         person,
         attendanceClass(said.text(AS + candidate.person()), candidate),
         mode(where),

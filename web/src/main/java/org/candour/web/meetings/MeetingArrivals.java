@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.meetings.MeetingView;
+import org.candour.domain.journal.AttendanceEvent.Arrived;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.Arrived;
-import org.candour.domain.journal.JournalEvent.Corrected;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.common.Urls;
 

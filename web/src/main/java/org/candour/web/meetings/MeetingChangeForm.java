@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
@@ -112,9 +113,9 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData said) {
     return wrong;
   }
 
-  Command.OnMeeting command() {
+  MeetingCommand command() {
     return kind == Kind.MOVE
-        ? new Command.MoveMeeting(day().orElseThrow())
-        : new Command.CallOffMeeting(said.text(REASON));
+        ? new ScheduleCommand.MoveMeeting(day().orElseThrow())
+        : new ScheduleCommand.CallOffMeeting(said.text(REASON));
   }
 }

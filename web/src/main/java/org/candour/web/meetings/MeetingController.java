@@ -19,8 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.request.Caller;
 import org.candour.domain.tenancy.PersonId;
@@ -121,7 +124,7 @@ public class MeetingController {
           formData,
           List.of(FieldError.input(ChairPanel.FIELD, "Choose who is in the chair")));
     }
-    Command.OnMeeting command = new Command.TakeChair(person.get());
+    MeetingCommand command = new AttendanceCommand.TakeChair(person.get());
     CommandOptions terms = new AttendanceForm(open(security), formData).terms();
     return record(security, formData, command, terms, FlashMessage.CHAIR, ChairPanel.FIELD);
   }
@@ -140,7 +143,7 @@ public class MeetingController {
           formData,
           List.of(FieldError.input(control, "Choose who has an interest")));
     }
-    Command.OnMeeting command = new Command.DeclareInterest(item, person.get());
+    MeetingCommand command = new AgendaCommand.DeclareInterest(item, person.get());
     return record(
         security, formData, command, CommandOptions.now(), FlashMessage.INTEREST, control);
   }
@@ -167,7 +170,7 @@ public class MeetingController {
   @Path("link")
   public Response link(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     FormData formData = new FormData(form);
-    Command.OnMeeting command = new Command.LinkMeeting(formData.text(RsvpPanel.LINK));
+    MeetingCommand command = new ScheduleCommand.LinkMeeting(formData.text(RsvpPanel.LINK));
     return record(
         security, formData, command, CommandOptions.now(), FlashMessage.LINKED, RsvpPanel.LINK);
   }
@@ -178,7 +181,7 @@ public class MeetingController {
   public Response invite(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     FormData formData = new FormData(form);
     return changeInvitation(
-        formData, security, person -> new Command.Invite(formData.text("item"), person));
+        formData, security, person -> new AgendaCommand.Invite(formData.text("item"), person));
   }
 
   /** Ends a person's invitation to an item. */
@@ -188,11 +191,13 @@ public class MeetingController {
       MultivaluedMap<String, String> form, @Context SecurityContext security) {
     FormData formData = new FormData(form);
     return changeInvitation(
-        formData, security, person -> new Command.EndInvitation(formData.text("item"), person));
+        formData,
+        security,
+        person -> new AgendaCommand.EndInvitation(formData.text("item"), person));
   }
 
   private Response changeInvitation(
-      FormData formData, SecurityContext security, Function<PersonId, Command.OnMeeting> command) {
+      FormData formData, SecurityContext security, Function<PersonId, MeetingCommand> command) {
     String control = "guest-" + formData.text("item");
     Optional<PersonId> person = formData.person("person");
     if (person.isEmpty()) {
@@ -212,7 +217,7 @@ public class MeetingController {
   private Response record(
       SecurityContext security,
       FormData formData,
-      Command.OnMeeting command,
+      MeetingCommand command,
       CommandOptions terms,
       FlashMessage done,
       String control) {

@@ -15,8 +15,9 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.application.request.Caller;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
@@ -82,7 +83,7 @@ public class MeetingListController {
         meeting -> {
           String id = meeting.standing().meeting();
           if (!filled.link().isEmpty()) {
-            Command.OnMeeting link = new Command.LinkMeeting(filled.link());
+            MeetingCommand link = new ScheduleCommand.LinkMeeting(filled.link());
             casework
                 .meetings()
                 .execute(caller.who(), filled.body(), id, link, CommandOptions.now());

@@ -13,7 +13,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.MeetingCalledOff;
+import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MeetingStatus;

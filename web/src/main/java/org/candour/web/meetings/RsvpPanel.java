@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
@@ -121,9 +122,9 @@ public record RsvpPanel(
   }
 
   /** Builds the reply command. A deputy counts only if the invitee is not coming. */
-  static Command.OnMeeting replyCommand(FormData formData) {
+  static MeetingCommand replyCommand(FormData formData) {
     boolean comes = formData.is(COMES, "yes");
-    return new Command.AnswerInvitation(
+    return new ScheduleCommand.AnswerInvitation(
         formData.person(PERSON).orElseThrow(),
         comes,
         comes ? Optional.empty() : formData.person(DEPUTY));

@@ -16,8 +16,8 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MinutesCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.minutes.MinutesPaper;
 import org.candour.application.minutes.MinutesPart;
@@ -90,10 +90,10 @@ public class MinutesController {
     FormData formData = new FormData(form);
     boolean sends = formData.is("do", "send");
     boolean confirms = formData.is("do", "confirm");
-    Command.OnMinutes command =
+    MinutesCommand command =
         sends
-            ? new Command.SendMinutes(formData.person("chair"))
-            : new Command.AnswerMinutes(
+            ? new MinutesCommand.SendMinutes(formData.person("chair"))
+            : new MinutesCommand.AnswerMinutes(
                 place(formData), confirms, confirms ? "" : formData.text("reason"));
     return OutcomePage.of(
         execute(security, command),
@@ -145,7 +145,8 @@ public class MinutesController {
     part(draft(security), part);
     Outcome<MinutesView> outcome =
         execute(
-            security, new Command.WriteMinutes(part, formData.text(TEXT), formData.text("seen")));
+            security,
+            new MinutesCommand.WriteMinutes(part, formData.text(TEXT), formData.text("seen")));
     return OutcomePage.of(
         outcome,
         view -> PageResponses.redirectTo(MinutesPage.address(view), FlashMessage.MINUTES_WRITTEN),
@@ -208,7 +209,7 @@ public class MinutesController {
         .orElseThrow(NotFoundException::new);
   }
 
-  private Outcome<MinutesView> execute(SecurityContext security, Command.OnMinutes command) {
+  private Outcome<MinutesView> execute(SecurityContext security, MinutesCommand command) {
     return casework
         .minutes()
         .execute(

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.InvitationCommand;
+import org.candour.application.command.PeopleCommand;
 import org.candour.application.people.PeopleView;
 import org.candour.application.request.Caller;
 import org.candour.domain.body.appointment.Holding;
@@ -261,12 +263,12 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
    *
    * @param handsOver whether the inviter is given the link because no email is sent
    */
-  Command.OnPeople command(boolean handsOver) {
+  PeopleCommand command(boolean handsOver) {
     return invites() ? invite(handsOver) : appoint();
   }
 
-  private Command.InvitePerson invite(boolean handsOver) {
-    return new Command.InvitePerson(
+  private InvitationCommand.InvitePerson invite(boolean handsOver) {
+    return new InvitationCommand.InvitePerson(
         newcomer().name(),
         newcomer().address(),
         Optional.of(newcomer().telephone()).filter(number -> !number.isEmpty()),
@@ -278,8 +280,8 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
         handsOver);
   }
 
-  private Command.Appoint appoint() {
-    return new Command.Appoint(
+  private AppointmentCommand.Appoint appoint() {
+    return new AppointmentCommand.Appoint(
         person,
         agency(),
         holding().orElseThrow(),

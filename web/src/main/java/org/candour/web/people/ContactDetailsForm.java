@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.people.PeopleView;
 import org.candour.application.request.Caller;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.CoverPeriod;
-import org.candour.domain.journal.JournalEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -127,8 +127,8 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
         });
   }
 
-  Command.SayHowToReach command() {
-    return new Command.SayHowToReach(
+  PersonCommand.SayHowToReach command() {
+    return new PersonCommand.SayHowToReach(
         person,
         Optional.of(said.text(TELEPHONE)).filter(number -> !number.isEmpty()),
         said.person(BY)

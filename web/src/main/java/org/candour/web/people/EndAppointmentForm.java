@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.people.PeopleView;
 import org.candour.application.request.Caller;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded.Because;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded.Because;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
@@ -127,8 +127,8 @@ record EndAppointmentForm(AppointmentStatus held, PeopleView view, Caller caller
     return FieldError.of(reason, day ? onADay() ? UNTIL : WHEN : "");
   }
 
-  Command.EndAppointment command() {
-    return new Command.EndAppointment(
+  AppointmentCommand.EndAppointment command() {
+    return new AppointmentCommand.EndAppointment(
         held.id(),
         until(),
         because().orElseThrow(),

@@ -15,7 +15,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.InvitationCommand;
+import org.candour.application.command.PeopleCommand;
 import org.candour.application.people.PeopleView;
 import org.candour.application.request.Caller;
 import org.candour.domain.tenancy.PersonId;
@@ -59,7 +60,7 @@ public class PendingInvitationController {
       @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
     FormData formData = new FormData(sent);
-    Command.OnPeople command = command(formData);
+    PeopleCommand command = command(formData);
     return OutcomePage.of(
         casework.people().execute(caller.who(), command, CommandOptionFields.options(formData)),
         now -> completed(now, message(command), caller, pages, request),
@@ -78,13 +79,13 @@ public class PendingInvitationController {
                     .withErrors(reasons.stream().map(r -> FieldError.of(r, "")).toList())));
   }
 
-  private Command.OnPeople command(FormData form) {
+  private PeopleCommand command(FormData form) {
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     return switch (form.text("do")) {
-      case "confirm" -> new Command.ConfirmAccount(accountRequest(form));
-      case "decline" -> new Command.DeclineAccount(accountRequest(form), handsOver);
-      case "withdraw" -> new Command.WithdrawInvitation(invitee(form));
-      default -> new Command.InviteAgain(invitee(form), handsOver);
+      case "confirm" -> new InvitationCommand.ConfirmAccount(accountRequest(form));
+      case "decline" -> new InvitationCommand.DeclineAccount(accountRequest(form), handsOver);
+      case "withdraw" -> new InvitationCommand.WithdrawInvitation(invitee(form));
+      default -> new InvitationCommand.InviteAgain(invitee(form), handsOver);
     };
   }
 
@@ -100,14 +101,14 @@ public class PendingInvitationController {
     }
   }
 
-  private static FlashMessage message(Command.OnPeople command) {
-    if (command instanceof Command.ConfirmAccount) {
+  private static FlashMessage message(PeopleCommand command) {
+    if (command instanceof InvitationCommand.ConfirmAccount) {
       return FlashMessage.ACCOUNT_CONFIRMED;
     }
-    if (command instanceof Command.DeclineAccount) {
+    if (command instanceof InvitationCommand.DeclineAccount) {
       return FlashMessage.ACCOUNT_DECLINED;
     }
-    return command instanceof Command.WithdrawInvitation
+    return command instanceof InvitationCommand.WithdrawInvitation
         ? FlashMessage.INVITATION_WITHDRAWN
         : FlashMessage.INVITATION_SENT;
   }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.application.command.Command;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.people.PeopleView;
 import org.candour.application.request.Caller;
 import org.candour.domain.rule.Reason;
@@ -84,9 +84,9 @@ record PersonNameForm(PeopleView view, Caller caller, FormData said) {
         reason, field.equals("person") ? WHO : List.of(NAME, ADDRESS).contains(field) ? field : "");
   }
 
-  Command.NamePerson command() {
+  PersonCommand.NamePerson command() {
     boolean none = said.text(ADDRESS).isEmpty() && currentEmail().isEmpty();
-    return new Command.NamePerson(
+    return new PersonCommand.NamePerson(
         person(),
         said.text(NAME),
         none || !said.fields().containsKey(ADDRESS)

@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.UUID;
 import org.candour.application.Casework;
 import org.candour.application.audittrail.PeopleHistory;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.AppointmentEvent.Appointed;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.Appointed;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
@@ -72,7 +72,7 @@ public class WithdrawAppointmentController {
             .people()
             .execute(
                 caller.who(),
-                new Command.WithdrawAppointment(place, reason),
+                new AppointmentCommand.WithdrawAppointment(place, reason),
                 CommandOptionFields.options(formData)),
         done -> PageResponses.redirectTo(PeopleUrls.people(caller), FlashMessage.TAKEN_BACK),
         (status, reasons) ->

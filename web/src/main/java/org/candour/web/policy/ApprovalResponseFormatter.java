@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.PolicyApproved;
-import org.candour.domain.journal.JournalEvent.PolicyReturned;
+import org.candour.domain.journal.PolicyEvent.PolicyApproved;
+import org.candour.domain.journal.PolicyEvent.PolicyReturned;
 import org.candour.domain.time.LondonTime;
 
 /** Describes the responses to a version that was sent for approval: who responded, when and why. */

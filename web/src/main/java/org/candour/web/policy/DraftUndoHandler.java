@@ -7,8 +7,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.function.Function;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.application.request.Caller;
 import org.candour.domain.rule.Reason;
@@ -42,10 +42,10 @@ public class DraftUndoHandler {
       Function<DraftView, Response> done) {
     int before =
         casework.drafts().draft(caller.who(), draft).map(DraftUndoHandler::newest).orElse(0);
-    Command.OnPolicy command =
+    PolicyDraftCommand command =
         upTo > 0
-            ? new Command.UndoUpTo(draft, revision, upTo)
-            : new Command.UndoRevision(draft, revision);
+            ? new PolicyDraftCommand.UndoUpTo(draft, revision, upTo)
+            : new PolicyDraftCommand.UndoRevision(draft, revision);
     Outcome<DraftView> outcome =
         casework.drafts().execute(caller.who(), command, CommandOptionFields.options(formData));
     String home = Urls.of("p", caller.who().partnership().value(), "policy", "draft");

@@ -5,7 +5,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.function.Function;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.RetentionCommand;
 import org.candour.application.erasure.ErasureScope;
 import org.candour.application.request.Caller;
 import org.candour.application.retention.RetainedRecordId;
@@ -48,7 +48,7 @@ record RetentionPageHandler(
     boolean lifts = formData.is("do", "lift");
     String reason = formData.text(REASON);
     return execute(
-        lifts ? new Command.LiftHold(reason) : new Command.PlaceHold(reason),
+        lifts ? new RetentionCommand.LiftHold(reason) : new RetentionCommand.PlaceHold(reason),
         formData,
         now ->
             PageResponses.redirectTo(
@@ -65,13 +65,13 @@ record RetentionPageHandler(
       return show(422, FormStage.CHECK, formData, List.of(unsure), "");
     }
     return execute(
-        new Command.EraseRecord(),
+        new RetentionCommand.EraseRecord(),
         formData,
         now -> PageResponses.redirectTo(RetentionListPage.url(caller), FlashMessage.RECORD_ERASED));
   }
 
   private Response execute(
-      Command.OnRetention command, FormData formData, Function<RetentionView, Response> done) {
+      RetentionCommand command, FormData formData, Function<RetentionView, Response> done) {
     return OutcomePage.of(
         casework
             .retention()

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.access.AccessView.AgencyRepresentatives;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.http.MaxBodySize;
@@ -71,7 +71,7 @@ public class AgencyRequestController {
     if (!wrong.isEmpty()) {
       return show(422, view, formData, wrong, null);
     }
-    Command.OnCase command =
+    CaseCommand command =
         reminds ? filled.remind(outstandingAgencies(view, formData.text("step"))) : filled.ask();
     return OutcomePage.of(
         casework

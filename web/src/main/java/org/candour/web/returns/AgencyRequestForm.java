@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.web.form.CommandOptionFields;
@@ -58,7 +59,7 @@ record AgencyRequestForm(String review, String step, FormData said) {
   }
 
   /** Builds the command that asks all the selected agencies. */
-  Command.OnCase ask() {
+  CaseCommand ask() {
     Set<String> agencies = new HashSet<>(said.all(AGENCIES));
     Map<String, PersonId> contacts = new HashMap<>();
     agencies.forEach(a -> said.person(CONTACT + a).ifPresent(who -> contacts.put(a, who)));
@@ -67,7 +68,7 @@ record AgencyRequestForm(String review, String step, FormData said) {
     until
         .filter(day -> !said.text(OWN_DEADLINE_AGENCY).isEmpty())
         .ifPresent(day -> days.put(said.text(OWN_DEADLINE_AGENCY), day));
-    return new Command.AskAgencies(
+    return new AgencyCommand.AskAgencies(
         review,
         step,
         agencies,
@@ -77,8 +78,8 @@ record AgencyRequestForm(String review, String step, FormData said) {
   }
 
   /** Builds the command that reminds the selected agencies, or all that have not answered. */
-  Command.OnCase remind(Set<String> missing) {
-    return new Command.RemindAgencies(
+  CaseCommand remind(Set<String> missing) {
+    return new AgencyCommand.RemindAgencies(
         review, step, said.is("everybody", "yes") ? missing : new HashSet<>(said.all(AGENCIES)));
   }
 }

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
@@ -197,7 +197,7 @@ public class ChronologyController {
    * concurrent edits are kept.
    */
   private Response execute(
-      TenantUser who, FormData formData, Function<DraftChronology, Command.OnReturn> change) {
+      TenantUser who, FormData formData, Function<DraftChronology, ReturnCommand> change) {
     Outcome<ReturnLocator> outcome = new Outcome.NotFound<>("chronology");
     for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
       DraftChronology now = DraftChronology.of(open(who)).orElseThrow(NotFoundException::new);

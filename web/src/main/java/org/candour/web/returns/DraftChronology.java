@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.candour.application.command.Command;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.returns.ReturnView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
@@ -71,13 +71,13 @@ record DraftChronology(ReturnView view, PathwayQuestion ask) {
   }
 
   /** Builds the command that saves the changed entries in date order. */
-  Command.OnReturn save(UnaryOperator<List<Map<String, Value>>> change) {
+  ReturnCommand save(UnaryOperator<List<Map<String, Value>>> change) {
     List<Map<String, Value>> changed = change.apply(new ArrayList<>(entries()));
     return save(changed.isEmpty() ? new Value.Text("") : Chronology.sorted(changed));
   }
 
-  Command.OnReturn save(Value value) {
-    return new Command.SaveReturn(
+  ReturnCommand save(Value value) {
+    return new ReturnCommand.SaveReturn(
         view.at().review(),
         view.at().step(),
         view.at().agency(),

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
@@ -124,7 +124,7 @@ public class ReturnController {
           execute(
               who,
               filled,
-              new Command.TakeBackReturn(review, step, agency),
+              new ReturnCommand.TakeBackReturn(review, step, agency),
               FlashMessage.RETURN_TAKEN_BACK);
       case "send" -> send(who, filled);
       case "chronology" ->
@@ -203,7 +203,7 @@ public class ReturnController {
   }
 
   private Response execute(
-      TenantUser who, ReturnForm filled, Command.OnReturn command, FlashMessage done) {
+      TenantUser who, ReturnForm filled, ReturnCommand command, FlashMessage done) {
     CommandOptions terms = CommandOptionFields.options(filled.said());
     return OutcomePage.of(
         casework.returns().execute(who, reference, command, terms),

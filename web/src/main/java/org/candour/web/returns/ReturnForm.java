@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.returns.ReturnView;
 import org.candour.application.returns.ReturnView.Saved;
 import org.candour.domain.criteria.Value;
@@ -113,17 +113,17 @@ record ReturnForm(ReturnView view, FormData said) {
   }
 
   /** Builds the command that saves the changes, or returns empty if there are none. */
-  Optional<Command.OnReturn> save() {
+  Optional<ReturnCommand> save() {
     Map<String, Value> changes = changes();
     return changes.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Command.SaveReturn(
+            new ReturnCommand.SaveReturn(
                 view.at().review(), view.at().step(), view.at().agency(), changes, view.seen()));
   }
 
   /** Builds the command that sends the whole return. */
-  Command.OnReturn send() {
+  ReturnCommand send() {
     return answer(option(), answersToSend());
   }
 
@@ -163,11 +163,11 @@ record ReturnForm(ReturnView view, FormData said) {
   }
 
   /** Builds the command that requests a manager's approval, for use once the changes are saved. */
-  Optional<Command.OnReturn> requestApproval() {
+  Optional<ReturnCommand> requestApproval() {
     return said.person(MANAGER)
         .map(
             manager ->
-                new Command.AskForWord(
+                new ReturnCommand.AskForWord(
                     view.at().review(),
                     view.at().step(),
                     view.at().agency(),
@@ -177,14 +177,14 @@ record ReturnForm(ReturnView view, FormData said) {
   }
 
   /** Builds the command that hands the return back to its author. */
-  Command.OnReturn handBack() {
-    return new Command.HandBackReturn(
+  ReturnCommand handBack() {
+    return new ReturnCommand.HandBackReturn(
         view.at().review(), view.at().step(), view.at().agency(), said.text(REASON));
   }
 
   /** Builds the command that sends an option with the given answers. */
-  Command.OnReturn answer(Optional<String> option, Map<String, Value> answers) {
-    return new Command.SendReturn(
+  ReturnCommand answer(Optional<String> option, Map<String, Value> answers) {
+    return new ReturnCommand.SendReturn(
         view.at().review(), view.at().step(), view.at().agency(), option, answers, view.seen());
   }
 

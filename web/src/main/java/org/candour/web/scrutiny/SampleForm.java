@@ -5,8 +5,8 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
 import org.candour.application.command.InclusiveDateRange;
+import org.candour.application.command.SamplingCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
@@ -131,8 +131,8 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
   }
 
   /** Builds the command. Call only if the form is valid. */
-  Command.DrawSample command() {
-    return new Command.DrawSample(
+  SamplingCommand.DrawSample command() {
+    return new SamplingCommand.DrawSample(
         new SamplingFrame(
             day(FROM).orElseThrow(),
             day(TO).orElseThrow(),

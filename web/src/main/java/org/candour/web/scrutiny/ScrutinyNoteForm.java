@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.ScrutinyCommand;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
-import org.candour.domain.journal.JournalEvent.ScrutinyNoted.Note;
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.rule.Reason;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
@@ -70,10 +71,10 @@ record ScrutinyNoteForm(FormData said) {
   }
 
   /** Builds the command. Call only if the form is valid. */
-  Command.OnCase command() {
+  CaseCommand command() {
     String text = said.text(control());
     return place().isEmpty()
-        ? new Command.NoteScrutiny(note().orElseThrow(), text)
-        : new Command.AnswerChallenge(Long.parseLong(place()), text);
+        ? new ScrutinyCommand.NoteScrutiny(note().orElseThrow(), text)
+        : new ScrutinyCommand.AnswerChallenge(Long.parseLong(place()), text);
   }
 }

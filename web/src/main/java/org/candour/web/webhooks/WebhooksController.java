@@ -14,7 +14,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.command.Command;
+import org.candour.application.command.WebhookCommand;
 import org.candour.application.request.Caller;
 import org.candour.application.webhooks.WebhookService;
 import org.candour.application.webhooks.WebhooksView;
@@ -61,7 +61,7 @@ public class WebhooksController {
     Caller caller = callers.requireCaller(partnership, security);
     WebhooksView before = view(caller);
     FormData formData = new FormData(sent);
-    Command.OnCallbacks command = WebhooksPage.command(formData);
+    WebhookCommand command = WebhooksPage.command(formData);
     return OutcomePage.of(
         callbacks.execute(caller.who(), command, CommandOptionFields.options(formData)),
         now ->
@@ -70,7 +70,7 @@ public class WebhooksController {
                 ? show(200, caller, now, FormData.empty(), List.of(), RECORDED)
                 : PageResponses.redirectTo(
                     WebhooksPage.address(caller),
-                    command instanceof Command.TellProgramAgain
+                    command instanceof WebhookCommand.TellProgramAgain
                         ? FlashMessage.TOLD_AGAIN
                         : FlashMessage.RECORDED),
         (status, reasons) ->

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.candour.application.command.Command;
+import org.candour.application.command.WebhookCommand;
 import org.candour.application.request.Caller;
 import org.candour.application.webhooks.WebhooksView;
 import org.candour.application.webhooks.WebhooksView.NewSecret;
@@ -61,16 +61,16 @@ public record WebhooksPage(
   }
 
   /** Builds the command from the submitted form. */
-  static Command.OnCallbacks command(FormData formData) {
+  static WebhookCommand command(FormData formData) {
     if (!formData.text("renew").isEmpty()) {
-      return new Command.RenewCallbackSecret(formData.text("renew"));
+      return new WebhookCommand.RenewCallbackSecret(formData.text("renew"));
     }
     if (!formData.text("end").isEmpty()) {
-      return new Command.TellProgramNoMore(formData.text("end"));
+      return new WebhookCommand.TellProgramNoMore(formData.text("end"));
     }
     return formData.text("change").isEmpty()
-        ? new Command.TellProgram(formData.text(ADDRESS), new HashSet<>(formData.all(KINDS)))
-        : new Command.TellProgramAgain(formData.text("change"));
+        ? new WebhookCommand.TellProgram(formData.text(ADDRESS), new HashSet<>(formData.all(KINDS)))
+        : new WebhookCommand.TellProgramAgain(formData.text("change"));
   }
 
   static WebhooksPage of(

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.access.AccessView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AccessCommand;
 import org.candour.application.request.Caller;
-import org.candour.domain.journal.JournalEvent.AnswerAgreed;
+import org.candour.domain.journal.AccessEvent.AnswerAgreed;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -120,8 +120,9 @@ class AccessPagesTest {
     AccessForm refuses = new AccessForm("refuse", formData("person", "p-2", "reason", "No need."));
     assertTrue(refuses.isAnswer());
     assertEquals(
-        new Command.AgreeOnAccess(bob, AnswerAgreed.Reply.REFUSE, Optional.empty(), "No need."),
-        Command.AgreeOnAccess.asMemberAgreement(refuses.command()));
+        new AccessCommand.AgreeOnAccess(
+            bob, AnswerAgreed.Reply.REFUSE, Optional.empty(), "No need."),
+        AccessCommand.AgreeOnAccess.asMemberAgreement(refuses.command()));
     AccessForm conflict = new AccessForm("conflict", formData("person", "p-2"));
     assertFalse(conflict.isAnswer());
   }
@@ -130,10 +131,10 @@ class AccessPagesTest {
   void parse_one_command_at_a_time() {
     PersonId bob = new PersonId("p-2");
     assertEquals(
-        new Command.RefuseAccess(bob, "No need."),
+        new AccessCommand.RefuseAccess(bob, "No need."),
         new AccessForm("refuse", formData("person", "p-2", "reason", "No need.")).command());
     assertEquals(
-        new Command.EndConflict(bob, ""),
+        new AccessCommand.EndConflict(bob, ""),
         new AccessForm("conflict-ended", formData("person", "p-2")).command());
     FormData given =
         formData(
@@ -146,7 +147,7 @@ class AccessPagesTest {
             "until-p-2-year",
             "2026");
     assertEquals(
-        new Command.GiveAccess(bob, java.time.LocalDate.of(2026, 4, 9)),
+        new AccessCommand.GiveAccess(bob, java.time.LocalDate.of(2026, 4, 9)),
         new AccessForm("give", given).command());
   }
 
@@ -198,10 +199,10 @@ class AccessPagesTest {
   void read_who_answers_for_an_agency() {
     PersonId di = new PersonId("p-4");
     assertEquals(
-        new Command.TakePart(di, "police", true),
+        new AccessCommand.TakePart(di, "police", true),
         new AccessForm("contact", formData("person", "p-4", "agency", "police")).command());
     assertEquals(
-        new Command.EndPart(di, "police"),
+        new AccessCommand.EndPart(di, "police"),
         new AccessForm("no-longer", formData("person", "p-4", "agency", "police")).command());
     assertEquals(
         List.of("answers-police"),

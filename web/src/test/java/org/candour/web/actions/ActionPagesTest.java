@@ -17,13 +17,13 @@ import org.candour.application.actions.ActionSearchCriteria;
 import org.candour.application.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.actions.ActionView;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.ActionCommand;
 import org.candour.application.request.ListRows;
 import org.candour.document.xlsx.SpreadsheetWriter;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.ActionAgreed;
-import org.candour.domain.journal.JournalEvent.ActionReported;
-import org.candour.domain.journal.JournalEvent.Recommended;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.pathway.Step;
 import org.candour.proof.ByteString;
 import org.candour.web.CasePageFixture;
@@ -190,7 +190,7 @@ class ActionPagesTest {
     AddActionsForm form = new AddActionsForm(formData);
     assertEquals(
         List.of("owner-2", "by-2"), form.errors().stream().map(FieldError::control).toList());
-    Command.AgreeActions command = (Command.AgreeActions) form.command();
+    ActionCommand.AgreeActions command = (ActionCommand.AgreeActions) form.command();
     assertEquals(Optional.of("report"), command.step());
     assertEquals("police", command.actions().get(0).agency());
     assertEquals("mo", command.actions().get(0).person().orElseThrow().value());

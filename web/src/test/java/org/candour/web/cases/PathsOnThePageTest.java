@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
@@ -43,7 +45,7 @@ class PathsOnThePageTest {
   }
 
   private static JournalEvent done(String step) {
-    return new JournalEvent.StepDone(
+    return new ProgressEvent.StepDone(
         "review-1", step, Optional.empty(), Optional.empty(), Map.of());
   }
 
@@ -57,7 +59,7 @@ class PathsOnThePageTest {
   void that_the_review_ended_and_with_what() {
     paths.does(
         "manager",
-        new JournalEvent.DecisionMade(
+        new DecisionEvent.DecisionMade(
             "review-1", "decide", "none", Map.of(), Optional.empty(), Optional.empty()));
 
     assertTrue(page("manager").contains("This review ended on"));
@@ -68,12 +70,12 @@ class PathsOnThePageTest {
   void that_a_disagreement_was_escalated_and_when_it_must_be_settled() {
     paths.does(
         "manager",
-        new JournalEvent.DisagreementRaised("review-1", "decide", Map.of(), Optional.empty()));
+        new DecisionEvent.DisagreementRaised("review-1", "decide", Map.of(), Optional.empty()));
     assertTrue(page("director").contains("Settle: What is done"));
 
     paths.does(
         "director",
-        new JournalEvent.DisagreementEscalated(
+        new DecisionEvent.DisagreementEscalated(
             "review-1", "decide", 2, Map.of(), Optional.empty()));
     assertTrue(history("director").contains("It came to Chief Executive."));
   }
@@ -91,7 +93,7 @@ class PathsOnThePageTest {
   }
 
   private static JournalEvent notified() {
-    return new JournalEvent.StepDone(
+    return new ProgressEvent.StepDone(
         ReviewType.OF_CASE, "told", Optional.empty(), Optional.empty(), Map.of());
   }
 
@@ -109,7 +111,7 @@ class PathsOnThePageTest {
   void that_the_case_itself_owes_it_still_when_its_review_has_ended() {
     paths.does(
         "manager",
-        new JournalEvent.DecisionMade(
+        new DecisionEvent.DecisionMade(
             "review-1", "decide", "none", Map.of(), Optional.empty(), Optional.empty()));
 
     assertTrue(page("manager").contains("/duties/told/do\""));

@@ -7,7 +7,7 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
@@ -23,7 +23,7 @@ class ConcurrentEditNoticeTest {
       new PathwayCaseFixture()
           .does(
               "manager",
-              new JournalEvent.StepDone("", "told", Optional.empty(), Optional.empty(), Map.of()));
+              new ProgressEvent.StepDone("", "told", Optional.empty(), Optional.empty(), Map.of()));
 
   private static FormData wrote(String text) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();

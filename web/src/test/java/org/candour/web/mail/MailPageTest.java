@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.MailCommand;
 import org.candour.application.mail.MailFailure;
 import org.candour.application.mail.MailView;
 import org.candour.application.mail.MailView.About;
@@ -75,7 +75,7 @@ class MailPageTest {
     assertFalse(html.contains("What did not go out"), html);
   }
 
-  private static Optional<Command.OnMail> sent(String name, String value) {
+  private static Optional<MailCommand> sent(String name, String value) {
     MultivaluedHashMap<String, String> fields = new MultivaluedHashMap<>();
     fields.add(name, value);
     return MailPage.command(new FormData(fields));
@@ -83,9 +83,9 @@ class MailPageTest {
 
   @Test
   void accepts_only_the_actions_it_offers() {
-    assertEquals(Optional.of(new Command.ChooseMail(true)), sent("how", "daily"));
-    assertEquals(Optional.of(new Command.ChooseMail(false)), sent("how", "each"));
+    assertEquals(Optional.of(new MailCommand.ChooseMail(true)), sent("how", "daily"));
+    assertEquals(Optional.of(new MailCommand.ChooseMail(false)), sent("how", "each"));
     assertEquals(Optional.empty(), sent("how", "never"));
-    assertEquals(Optional.of(new Command.SendAgain("m")), sent("mail", "m"));
+    assertEquals(Optional.of(new MailCommand.SendAgain("m")), sent("mail", "m"));
   }
 }

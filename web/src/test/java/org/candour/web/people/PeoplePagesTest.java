@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.audittrail.PeopleHistory;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.people.PeopleView;
 import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
@@ -22,16 +22,16 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AppointmentEvent.Appointed;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalEvent.Appointed;
-import org.candour.domain.journal.JournalEvent.AppointmentEnded;
-import org.candour.domain.journal.JournalEvent.Corrected;
-import org.candour.domain.journal.JournalEvent.PersonNamed;
-import org.candour.domain.journal.JournalEvent.SampleDrawn;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -354,7 +354,7 @@ class PeoplePagesTest {
                 "reason",
                 "x"));
     assertEquals(
-        new Command.EndAppointment(
+        new AppointmentCommand.EndAppointment(
             "a1",
             Optional.of(LocalDate.of(2026, 3, 31)),
             AppointmentEnded.Because.TERM_OVER,

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
 import org.candour.application.returns.ReturnView.Saved;
@@ -73,8 +73,8 @@ class ChronologyPagesTest {
     return DraftChronology.of(asking(saved)).orElseThrow();
   }
 
-  private static Value saved(Command.OnReturn command) {
-    Command.SaveReturn save = (Command.SaveReturn) command;
+  private static Value saved(ReturnCommand command) {
+    ReturnCommand.SaveReturn save = (ReturnCommand.SaveReturn) command;
     assertEquals(7, save.seen().get("chronology"));
     return save.answers().get("chronology");
   }
@@ -120,7 +120,7 @@ class ChronologyPagesTest {
     assertFalse(html.contains("name=\"answer-chronology"), html);
     assertEquals(
         Map.of("chronology", new Value.Rows(List.of(EARLY))),
-        ((Command.SendReturn) form.send()).answers());
+        ((ReturnCommand.SendReturn) form.send()).answers());
   }
 
   @Test

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.ReturnCommand;
 import org.candour.application.files.FileView;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
@@ -120,7 +120,8 @@ class ReturnPagesTest {
     FormData same = formData("answer-" + field, "Seen twice.", "shown", before);
     assertTrue(new ReturnForm(now, same).save().isEmpty());
     FormData more = formData("answer-" + field, "Seen three times.", "shown", before);
-    Command.SaveReturn save = (Command.SaveReturn) new ReturnForm(now, more).save().orElseThrow();
+    ReturnCommand.SaveReturn save =
+        (ReturnCommand.SaveReturn) new ReturnForm(now, more).save().orElseThrow();
     assertEquals(Map.of(field, new Value.Text("Seen three times.")), save.answers());
     assertEquals(Map.of(field, 2), save.seen());
   }

@@ -12,7 +12,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.candour.application.command.Command;
+import org.candour.application.command.SamplingCommand;
 import org.candour.application.request.Caller;
 import org.candour.application.scrutiny.SampleView;
 import org.candour.application.scrutiny.SampleView.Repeated;
@@ -206,7 +206,7 @@ class SamplePagesTest {
       SampleForm form = sent("concept", scenes().type.concept());
       assertEquals(List.of(), form.errors());
       assertEquals(
-          new Command.DrawSample(
+          new SamplingCommand.DrawSample(
               new SamplingFrame(
                   LocalDate.of(2025, 4, 1),
                   LocalDate.of(2026, 3, 31),

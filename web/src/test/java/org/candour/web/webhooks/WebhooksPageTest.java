@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.command.Command;
+import org.candour.application.command.WebhookCommand;
 import org.candour.application.webhooks.WebhookSecret;
 import org.candour.application.webhooks.WebhooksView;
 import org.candour.application.webhooks.WebhooksView.NewSecret;
@@ -85,7 +85,7 @@ class WebhooksPageTest {
     assertFalse(html.contains("What did not get through"), html);
   }
 
-  private static Command.OnCallbacks sent(String name, String value) {
+  private static WebhookCommand sent(String name, String value) {
     MultivaluedHashMap<String, String> fields = new MultivaluedHashMap<>();
     fields.add(name, value);
     return WebhooksPage.command(new FormData(fields));
@@ -93,11 +93,11 @@ class WebhooksPageTest {
 
   @Test
   void accepts_the_actions_it_offers() {
-    assertEquals(new Command.RenewCallbackSecret("c1"), sent("renew", "c1"));
-    assertEquals(new Command.TellProgramNoMore("c1"), sent("end", "c1"));
-    assertEquals(new Command.TellProgramAgain("m1"), sent("change", "m1"));
+    assertEquals(new WebhookCommand.RenewCallbackSecret("c1"), sent("renew", "c1"));
+    assertEquals(new WebhookCommand.TellProgramNoMore("c1"), sent("end", "c1"));
+    assertEquals(new WebhookCommand.TellProgramAgain("m1"), sent("change", "m1"));
     assertEquals(
-        new Command.TellProgram("https://a.example", Set.of()),
+        new WebhookCommand.TellProgram("https://a.example", Set.of()),
         sent("address", "https://a.example"));
   }
 }

@@ -14,9 +14,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.admin.TenantProvisioner;
-import org.candour.application.command.Command;
+import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.people.InitialAppointmentService;
@@ -216,15 +217,16 @@ public class SandboxService {
     for (SandboxCast.Role role : cast.subList(1, cast.size())) {
       casework
           .people()
-          .execute(by, new Command.NamePerson(role.person(), role.name()), CommandOptions.now());
+          .execute(
+              by, new PersonCommand.NamePerson(role.person(), role.name()), CommandOptions.now());
       casework.people().execute(by, appoint(role, from, nothing), CommandOptions.now());
     }
     return runner.person();
   }
 
-  private static Command.Appoint appoint(
+  private static AppointmentCommand.Appoint appoint(
       SandboxCast.Role role, LocalDate from, Map<String, Value> declared) {
-    return new Command.Appoint(
+    return new AppointmentCommand.Appoint(
         role.person(), role.agency(), role.holds(), from, Optional.empty(), declared);
   }
 

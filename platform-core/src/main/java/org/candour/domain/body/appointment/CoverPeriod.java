@@ -1,6 +1,7 @@
 package org.candour.domain.body.appointment;
 
 import java.time.LocalDate;
+import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 
 /**
@@ -9,6 +10,7 @@ import org.candour.domain.tenancy.PersonId;
  *
  * @param until the last day
  */
+@Stored
 public record CoverPeriod(PersonId by, LocalDate from, LocalDate until) {
   public boolean isActiveOn(LocalDate day) {
     return !day.isBefore(from) && !day.isAfter(until);

@@ -9,13 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.CorrectionCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.Corrected;
 import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
@@ -231,7 +232,8 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     return FieldError.of(reason, concernsValue && !withdraws() ? control() : "");
   }
 
-  Command.OnCase command() {
-    return new Command.Correct(originalEntry().place(), selectedField(), value().orElseThrow());
+  CaseCommand command() {
+    return new CorrectionCommand.Correct(
+        originalEntry().place(), selectedField(), value().orElseThrow());
   }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.ReviewCommand;
 import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.AnswerLine;
@@ -71,7 +71,7 @@ record SetAsideForm(CaseView view, FormData said) {
     return Optional.of(said.text(INSTEAD)).filter(reference -> !reference.isEmpty());
   }
 
-  Command.SetAside command() {
-    return new Command.SetAside(instead(), said.text(REASON));
+  ReviewCommand.SetAside command() {
+    return new ReviewCommand.SetAside(instead(), said.text(REASON));
   }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.CommandOptions;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent.ReviewOpened;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
 import org.candour.web.common.FlashMessage;

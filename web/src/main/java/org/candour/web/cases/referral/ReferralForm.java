@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.Facts;
@@ -206,13 +208,13 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
   }
 
   /** Builds the command that opens the review in an existing case. */
-  Command.OnCase openReviewCommand() {
-    return new Command.OpenReview(
+  CaseCommand openReviewCommand() {
+    return new ReviewCommand.OpenReview(
         type.id(), agency(), facts().values(), FormAnswers.of(asks(), said).values());
   }
 
-  Command.Refer command() {
-    return new Command.Refer(
+  ReferralCommand.Refer command() {
+    return new ReferralCommand.Refer(
         type.id(), agency(), facts().values(), FormAnswers.of(asks(), said).values());
   }
 }

@@ -14,7 +14,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.request.Caller;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
@@ -68,7 +68,7 @@ public class FactsController {
             .execute(
                 caller.who(),
                 reference,
-                new Command.RecordFacts(filled.changed()),
+                new ReviewCommand.RecordFacts(filled.changed()),
                 CommandOptionFields.options(formData)),
         now -> PageResponses.redirectTo(CaseHeader.url(caller, reference), FlashMessage.FACTS),
         (status, reasons) ->

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.DecisionCommand;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.engine.assessment.Offer.Act;
@@ -37,7 +37,7 @@ record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus
     return owners.stream().allMatch(Owner.OfBody.class::isInstance) ? owners : List.of();
   }
 
-  Command.Agree agree(
+  DecisionCommand.Agree agree(
       String to, Optional<LocalDate> until, Optional<String> reason, Map<String, Value> answers) {
     Agreed.Act otherAct =
         switch (act) {
@@ -45,7 +45,8 @@ record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus
           case EXTEND -> Agreed.Act.EXTEND;
           default -> Agreed.Act.SETTLE;
         };
-    return new Command.Agree(place.review(), place.step(), otherAct, to, until, reason, answers);
+    return new DecisionCommand.Agree(
+        place.review(), place.step(), otherAct, to, until, reason, answers);
   }
 
   /** Explains how the body agrees, and lists which members have agreed to what so far. */

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.command.Command;
-import org.candour.domain.journal.JournalEvent.RecordAnswered.Answer;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.CorrectionCommand;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
 import org.candour.domain.rule.Reason;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
@@ -43,8 +44,8 @@ record RecordConfirmationForm(long place, FormData said) {
   }
 
   /** Builds the command. Call only if the form is valid. */
-  Command.OnCase command() {
-    return new Command.AnswerRecord(
+  CaseCommand command() {
+    return new CorrectionCommand.AnswerRecord(
         place,
         chosen().findFirst().orElseThrow(),
         Optional.of(said.text(TEXT)).filter(text -> !text.isEmpty()));

@@ -114,7 +114,7 @@ public record RecordConfirmationPage(
   }
 
   private static String label(
-      org.candour.domain.journal.JournalEvent.RecordAnswered.Answer answer) {
+      org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer answer) {
     return switch (answer) {
       case RIGHT, CONFIRMED -> "It is right";
       case NOT_THERE -> "I was not there";

@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.ProgressCommand;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.http.MaxBodySize;
@@ -105,7 +106,7 @@ public class StepController {
     if (!wrong.isEmpty()) {
       return show(422, view, formData, wrong);
     }
-    Command.OnCase command = filled.command();
+    CaseCommand command = filled.command();
     if (command.requiresVersionCheck() && !CommandOptionFields.hasVersionTag(formData)) {
       return show(428, view, formData, List.of(CommandOptionFields.missingVersionError()));
     }
@@ -132,7 +133,7 @@ public class StepController {
             .execute(
                 view.caller().who(),
                 reference,
-                new Command.SendNotice(review, step),
+                new ProgressCommand.SendNotice(review, step),
                 CommandOptionFields.options(formData)),
         done ->
             PageResponses.redirectTo(CaseHeader.url(view.caller(), reference), FlashMessage.NOTICE),

@@ -8,7 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.DecisionCommand;
+import org.candour.application.command.ProgressCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
@@ -243,7 +245,7 @@ final class StepForm {
     };
   }
 
-  Command.OnCase command() {
+  CaseCommand command() {
     String review = place.review();
     String step = place.step();
     String option = formData.text("option");
@@ -258,18 +260,20 @@ final class StepForm {
               answers);
     }
     return switch (offer.act()) {
-      case DO -> new Command.DoStep(review, step, text("agency"), text("option"), answers);
-      case DECIDE -> new Command.Decide(review, step, option, answers);
-      case ENDORSE -> new Command.Endorse(review, step, option, answers);
+      case DO -> new ProgressCommand.DoStep(review, step, text("agency"), text("option"), answers);
+      case DECIDE -> new DecisionCommand.Decide(review, step, option, answers);
+      case ENDORSE -> new DecisionCommand.Endorse(review, step, option, answers);
       case EXTEND ->
-          new Command.Extend(review, step, option, day().day().day(), formData.text("reason"));
-      case PLAN_DAY -> new Command.PlanDay(review, step, day().day());
+          new ProgressCommand.Extend(
+              review, step, option, day().day().day(), formData.text("reason"));
+      case PLAN_DAY -> new ProgressCommand.PlanDay(review, step, day().day());
       case RAISE_DISAGREEMENT ->
-          new Command.RaiseDisagreement(review, step, formData.text("reason"));
+          new DecisionCommand.RaiseDisagreement(review, step, formData.text("reason"));
       case ESCALATE_DISAGREEMENT ->
-          new Command.EscalateDisagreement(
+          new DecisionCommand.EscalateDisagreement(
               review, step, escalationLevel(), formData.text("reason"));
-      case SETTLE_DISAGREEMENT -> new Command.SettleDisagreement(review, step, option, answers);
+      case SETTLE_DISAGREEMENT ->
+          new DecisionCommand.SettleDisagreement(review, step, option, answers);
       case PLAN_MEETING -> throw new IllegalStateException("a meeting is set on its own page");
     };
   }

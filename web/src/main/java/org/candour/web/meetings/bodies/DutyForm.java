@@ -2,8 +2,8 @@ package org.candour.web.meetings.bodies;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
-import org.candour.domain.journal.JournalEvent.DutyDone;
+import org.candour.application.command.DutyCommand;
+import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.rule.Reason;
 import org.candour.web.common.ReasonView;
@@ -29,8 +29,8 @@ record DutyForm(RecurringDuty duty, String body, String action, String back, For
         ErrorSummary.of(wrong));
   }
 
-  Command.DoDuty command() {
-    return new Command.DoDuty(
+  DutyCommand.DoDuty command() {
+    return new DutyCommand.DoDuty(
         duty.id(), Optional.of(said.text(DutyDone.NOTE)).filter(t -> !t.isEmpty()));
   }
 

@@ -17,7 +17,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.DutyCommand;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.request.Caller;
 import org.candour.domain.pathway.RecurringDuty;
@@ -113,7 +113,7 @@ public class StandingDutyController {
             .duties()
             .withdraw(
                 caller.who(),
-                new Command.TakeBackDuty(duty, place),
+                new DutyCommand.TakeBackDuty(duty, place),
                 CommandOptionFields.options(new FormData(sent))),
         view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.TAKEN_BACK),
         (status, reasons) ->

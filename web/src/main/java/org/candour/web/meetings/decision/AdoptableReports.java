@@ -2,6 +2,7 @@ package org.candour.web.meetings.decision;
 
 import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -22,11 +23,11 @@ record AdoptableReports(CaseView view, ItemStanding item, boolean settles) {
 
   private boolean matches(JournalEvent event, String option) {
     if (settles) {
-      return event instanceof JournalEvent.DisagreementSettled disagreementSettled
+      return event instanceof DecisionEvent.DisagreementSettled disagreementSettled
           && matches(disagreementSettled.review(), disagreementSettled.step())
           && disagreementSettled.option().equals(option);
     }
-    return event instanceof JournalEvent.DecisionMade decisionMade
+    return event instanceof DecisionEvent.DecisionMade decisionMade
         && matches(decisionMade.review(), decisionMade.step())
         && decisionMade.option().equals(option);
   }

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.MeetingCommand;
 import org.candour.application.meetings.Challenge;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.request.Caller;
@@ -289,12 +290,12 @@ record DecisionForm(
     };
   }
 
-  Command.OnMeeting command() {
+  MeetingCommand command() {
     Optional<Long> adopts =
         Optional.of(said.text("adopts"))
             .filter(sequenceNumber -> sequenceNumber.matches("\\d{1,9}"))
             .map(Long::valueOf);
-    return new Command.DecideItem(
+    return new AgendaCommand.DecideItem(
         item.item(),
         said.text("option"),
         FormAnswers.of(asks(), said).values(),
@@ -302,7 +303,7 @@ record DecisionForm(
         adopts);
   }
 
-  Command.OnMeeting disagreement() {
-    return new Command.DisagreeOnItem(item.item(), said.text("reason"), ballots().votes());
+  MeetingCommand disagreement() {
+    return new AgendaCommand.DisagreeOnItem(item.item(), said.text("reason"), ballots().votes());
   }
 }

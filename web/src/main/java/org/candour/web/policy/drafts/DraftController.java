@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.request.Caller;
@@ -79,14 +79,15 @@ public class DraftController {
           formData,
           done -> PageResponses.redirectTo(PolicyUrls.draft(caller), FlashMessage.DRAFTED));
     }
-    Command.OnPolicy command = command(formData);
+    PolicyDraftCommand command = command(formData);
     Outcome<DraftView> outcome =
         casework.drafts().execute(caller.who(), command, CommandOptionFields.options(formData));
     List<MergeConflictView> clashes =
         outcome instanceof Outcome.Changed<DraftView> changed
             ? MergeConflictView.all(changed.now(), updateTargetText(caller))
             : List.of();
-    if (command instanceof Command.ThrowAwayDrafts && outcome instanceof Outcome.NotFound) {
+    if (command instanceof PolicyDraftCommand.ThrowAwayDrafts
+        && outcome instanceof Outcome.NotFound) {
       return PageResponses.redirectTo(
           PolicyUrls.aside(
               caller)); // Already discarded, by another user or by a double submission.
@@ -94,7 +95,7 @@ public class DraftController {
     return OutcomePage.of(
         outcome,
         done ->
-            command instanceof Command.ThrowAwayDrafts
+            command instanceof PolicyDraftCommand.ThrowAwayDrafts
                 ? PageResponses.redirectTo(PolicyUrls.aside(caller), FlashMessage.THROWN_AWAY)
                 : meansPart
                     ? PageResponses.redirectTo(part)
@@ -123,45 +124,47 @@ public class DraftController {
         .orElse("");
   }
 
-  private static Command.OnPolicy command(FormData formData) {
+  private static PolicyDraftCommand command(FormData formData) {
     String draft = formData.text("draft");
     return switch (formData.text("do")) {
       case "begin" -> begin(formData.text("version"));
       case "begin-update" ->
-          new Command.BeginWithBundledVersion(number(formData.text("bundled")).orElse(0));
-      case "aside" -> new Command.SetDraftAside(draft);
+          new PolicyDraftCommand.BeginWithBundledVersion(
+              number(formData.text("bundled")).orElse(0));
+      case "aside" -> new PolicyDraftCommand.SetDraftAside(draft);
       case "throw-away" ->
-          new Command.ThrowAwayDrafts(
+          new PolicyDraftCommand.ThrowAwayDrafts(
               formData.all("draft").stream()
                   .distinct()
                   .collect(
                       Collectors.toMap(
                           id -> id, id -> number(formData.text("seen-" + id)).orElse(0))));
-      case "take-up" -> new Command.TakeUpDraft(draft);
+      case "take-up" -> new PolicyDraftCommand.TakeUpDraft(draft);
       case "update" -> update(draft, formData);
       default -> throw new NotFoundException();
     };
   }
 
-  private static Command.OnPolicy update(String draft, FormData formData) {
+  private static PolicyDraftCommand update(String draft, FormData formData) {
     Optional<Boolean> keeps =
         Optional.of(formData.text("keeps"))
             .filter(text -> !text.isEmpty())
             .map(text -> text.equals("ours"));
     return number(formData.text("to"))
-        .<Command.OnPolicy>map(version -> new Command.UpdateDraftTo(draft, keeps, version))
-        .orElseGet(() -> new Command.UpdateDraft(draft, keeps));
+        .<PolicyDraftCommand>map(
+            version -> new PolicyDraftCommand.UpdateDraftTo(draft, keeps, version))
+        .orElseGet(() -> new PolicyDraftCommand.UpdateDraft(draft, keeps));
   }
 
   /**
    * Builds the command that starts a draft from a version number, a template id or, if empty, the
    * version in force.
    */
-  private static Command.OnPolicy begin(String with) {
+  private static PolicyDraftCommand begin(String with) {
     Optional<Integer> version = number(with);
     return version.isPresent() || with.isEmpty()
-        ? new Command.BeginDraft(version, Optional.empty())
-        : new Command.BeginWithTemplate(with);
+        ? new PolicyDraftCommand.BeginDraft(version, Optional.empty())
+        : new PolicyDraftCommand.BeginWithTemplate(with);
   }
 
   private static Optional<Integer> number(String text) {

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyImportResult;
 import org.candour.application.request.Caller;
@@ -202,8 +202,8 @@ public class DraftTextController {
    */
   private record Submission(
       DraftRow draft, DraftTextSelector what, int seen, String text, PolicyText mine) {
-    Command.ReviseDraft command() {
-      return new Command.ReviseDraft(draft.id(), seen, mine.text(), mine.examples());
+    PolicyDraftCommand.ReviseDraft command() {
+      return new PolicyDraftCommand.ReviseDraft(draft.id(), seen, mine.text(), mine.examples());
     }
   }
 

@@ -16,7 +16,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.application.request.Caller;
@@ -69,10 +69,11 @@ public class ProposalController {
           formData,
           List.of(FieldError.input("answer", "Choose whether you approve it or return it")));
     }
-    Command.OnVersion command =
+    PolicyVersionCommand command =
         approves
-            ? new Command.ApproveVersion(version, formData.text("text"))
-            : new Command.ReturnVersion(version, formData.text("text"), formData.text("reason"));
+            ? new PolicyVersionCommand.ApproveVersion(version, formData.text("text"))
+            : new PolicyVersionCommand.ReturnVersion(
+                version, formData.text("text"), formData.text("reason"));
     return OutcomePage.of(
         casework.versions().execute(caller.who(), command, CommandOptionFields.options(formData)),
         after ->

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.application.request.Caller;
 import org.candour.application.store.policy.RevisionRow;
@@ -83,7 +83,8 @@ public class SubmitDraftController {
             .versions()
             .execute(
                 caller.who(),
-                new Command.SendDraft(draft.draft().id(), seen, day, formData.text("summary")),
+                new PolicyVersionCommand.SendDraft(
+                    draft.draft().id(), seen, day, formData.text("summary")),
                 CommandOptionFields.options(formData)),
         done ->
             PageResponses.redirectTo(

@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.policy.VersionView;
 import org.candour.application.request.Caller;
 import org.candour.config.UploadContext;
@@ -103,7 +103,7 @@ public class VersionsController {
             .versions()
             .execute(
                 caller.who(),
-                new Command.WithdrawVersion(version, formData.text("reason")),
+                new PolicyVersionCommand.WithdrawVersion(version, formData.text("reason")),
                 CommandOptionFields.options(formData)),
         done ->
             PageResponses.redirectTo(PolicyUrls.versions(caller), FlashMessage.VERSION_WITHDRAWN),

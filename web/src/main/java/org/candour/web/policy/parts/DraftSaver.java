@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.store.policy.PolicyText;
@@ -82,7 +82,7 @@ public class DraftSaver {
             .drafts()
             .execute(
                 draft.caller().who(),
-                new Command.ReviseDraft(
+                new PolicyDraftCommand.ReviseDraft(
                     draft.draft().draft().id(),
                     baseRevision(draft, formData),
                     policy.text(),

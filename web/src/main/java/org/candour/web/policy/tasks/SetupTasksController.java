@@ -16,7 +16,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
+import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.policy.SetupTaskState;
 import org.candour.application.request.Caller;
 import org.candour.config.prose.PlainPolicy;
@@ -89,7 +89,7 @@ public class SetupTasksController {
               .versions()
               .execute(
                   caller.who(),
-                  new Command.ConfirmReading(question.get().rule()),
+                  new PolicyVersionCommand.ConfirmReading(question.get().rule()),
                   CommandOptionFields.options(formData)),
           done -> PageResponses.redirectTo(url(), FlashMessage.READING_CONFIRMED),
           (status, reasons) ->

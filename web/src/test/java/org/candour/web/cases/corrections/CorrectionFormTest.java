@@ -9,11 +9,11 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.CorrectionCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.OnDate;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -70,7 +70,7 @@ class CorrectionFormTest {
   @MethodSource("org.candour.web.CasePageFixture#all")
   void does_not_withdraw_the_opening_of_a_review(CasePageFixture scenes) {
     CaseView view = scenes.view();
-    JournalEntry opening = entry(view, JournalEvent.ReviewOpened.class);
+    JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
     CorrectionForm form = form(view, scenes.caller(), opening, "field", "withdrawn").orElseThrow();
     assertFalse(form.withdraws());
     assertEquals(1, form.errors().size());
@@ -80,7 +80,7 @@ class CorrectionFormTest {
   void moves_when_it_happened() {
     CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
     CaseView view = scenes.view();
-    JournalEntry opening = entry(view, JournalEvent.ReviewOpened.class);
+    JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
     CorrectionForm form =
         form(
                 view,
@@ -97,7 +97,7 @@ class CorrectionFormTest {
             .orElseThrow();
     assertEquals(List.of(), form.errors());
     assertEquals(
-        new Command.Correct(
+        new CorrectionCommand.Correct(
             opening.place(),
             "happened",
             new Value.Moment(new OnDate(java.time.LocalDate.of(2026, 2, 27)))),
@@ -120,7 +120,7 @@ class CorrectionFormTest {
             false,
             false,
             team.framework());
-    JournalEntry opening = entry(view, JournalEvent.ReviewOpened.class);
+    JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
     assertTrue(form(view, team, opening).isPresent());
     assertTrue(form(view, other, opening).isEmpty());
   }

@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Command;
+import org.candour.application.command.ReviewCommand;
 import org.candour.domain.rule.Reason;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -46,7 +46,7 @@ class SetAsidePagesTest {
     assertEquals(List.of(), filled.errors());
     String check = render(filled, "check", List.of());
     assertTrue(check.contains("Sent &lt;twice&gt;"), check);
-    assertEquals(new Command.SetAside(Optional.of("T-2"), "Sent <twice>"), filled.command());
+    assertEquals(new ReviewCommand.SetAside(Optional.of("T-2"), "Sent <twice>"), filled.command());
   }
 
   @ParameterizedTest

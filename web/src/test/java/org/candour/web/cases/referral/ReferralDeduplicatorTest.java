@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.form.FormData;
@@ -43,7 +43,7 @@ class ReferralDeduplicatorTest {
     CaseView view = new PathwayCaseFixture().view("manager");
     Instant opened =
         view.history().stream()
-            .filter(entry -> entry.what() instanceof JournalEvent.ReviewOpened)
+            .filter(entry -> entry.what() instanceof ReviewEvent.ReviewOpened)
             .map(JournalEntry::stamp)
             .findFirst()
             .orElseThrow()

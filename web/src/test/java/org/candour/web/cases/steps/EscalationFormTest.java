@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.application.command.DecisionCommand;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
@@ -28,7 +28,7 @@ class EscalationFormTest {
       new PathwayCaseFixture()
           .does(
               "manager",
-              new JournalEvent.DisagreementRaised(
+              new DecisionEvent.DisagreementRaised(
                   "review-1", "decide", Map.of(), Optional.empty()));
 
   private StepForm form(FormData formData) {
@@ -65,7 +65,7 @@ class EscalationFormTest {
   @Test
   void names_the_next_level() {
     assertEquals(
-        new Command.EscalateDisagreement("review-1", "decide", 2, "No way was found."),
+        new DecisionCommand.EscalateDisagreement("review-1", "decide", 2, "No way was found."),
         form(because("No way was found.")).command());
   }
 
@@ -73,7 +73,7 @@ class EscalationFormTest {
   void is_unavailable_at_the_last_level() {
     disagreed.does(
         "director",
-        new JournalEvent.DisagreementEscalated(
+        new DecisionEvent.DisagreementEscalated(
             "review-1", "decide", 2, Map.of(), Optional.empty()));
 
     assertTrue(

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.Command;
+import org.candour.application.command.ProgressCommand;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.Offer;
@@ -91,7 +91,8 @@ class StepFormTest {
       StepForm form = form("on-day", "14", "on-month", "4", "on-year", "2026");
       assertEquals(List.of(), form.errors());
       assertEquals(
-          new Command.PlanDay("review-1", plan.step(), new OnDate(LocalDate.of(2026, 4, 14))),
+          new ProgressCommand.PlanDay(
+              "review-1", plan.step(), new OnDate(LocalDate.of(2026, 4, 14))),
           form.command());
     }
 

@@ -26,9 +26,11 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -122,8 +124,8 @@ class BodyPagesTest {
   }
 
   private static JournalEvent done() {
-    return new JournalEvent.DutyDone(
-        "audit", Map.of(JournalEvent.DutyDone.NOTE, new Value.Text("Twelve of <them>.")));
+    return new DutyEvent.DutyDone(
+        "audit", Map.of(DutyEvent.DutyDone.NOTE, new Value.Text("Twelve of <them>.")));
   }
 
   private BodyView view(PersonId by) {
@@ -137,7 +139,7 @@ class BodyPagesTest {
         List.copyOf(framework.duties().values()),
         Engine.duties(framework, practice, day, bodyFile().calendar()),
         framework.bodies().get("board").agenda().items(),
-        journal.stream().filter(e -> e.what() instanceof JournalEvent.DutyDone).toList(),
+        journal.stream().filter(e -> e.what() instanceof DutyEvent.DutyDone).toList(),
         List.of(),
         by.equals(SCRUTINEER) ? List.of("audit") : List.of(),
         Map.of("scrutineer", "Sam Rao"),
@@ -176,7 +178,7 @@ class BodyPagesTest {
   void say_that_a_meeting_was_held_or_is_set() {
     submit(
         MANAGER,
-        new JournalEvent.MeetingCalled(
+        new MeetingEvent.MeetingCalled(
             "m1", new AtInstant(NOW.plusSeconds(86_400)), MeetingMode.IN_ROOM));
 
     assertTrue(page(MANAGER).contains("Set for a day in time"));

@@ -1,0 +1,59 @@
+package org.candour.application.command;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
+
+/** A command on the recommendations and actions of a case. */
+public sealed interface ActionCommand extends CaseCommand {
+  /**
+   * Records a review's recommendation and the actions agreed for it.
+   *
+   * @param step the originating step; empty if none in the framework applies
+   * @param recommendation the id of an existing recommendation
+   * @param recommends the text of a new recommendation
+   */
+  @Stored("AgreeActions")
+  @CommandLabel("Record recommendations and actions")
+  record AgreeActions(
+      String review,
+      Optional<String> step,
+      Optional<String> recommendation,
+      Optional<String> recommends,
+      List<Agreed> actions)
+      implements ActionCommand {
+    public AgreeActions {
+      actions = List.copyOf(actions);
+    }
+
+    /**
+     * An agreed action.
+     *
+     * @param person the responsible person; if empty, the agency decides
+     * @param by the due date
+     */
+    @Stored
+    public record Agreed(String what, String agency, Optional<PersonId> person, LocalDate by) {}
+  }
+
+  /** Changes an action's owner or due date. */
+  @Stored("ChangeAction")
+  @CommandLabel("Change an action")
+  record ChangeAction(
+      String action, String agency, Optional<PersonId> person, LocalDate by, String reason)
+      implements ActionCommand {}
+
+  /** Reminds the owners of the given actions. */
+  @Stored("RemindActions")
+  @CommandLabel("Remind whoever owes an action")
+  record RemindActions(Set<String> actions) implements ActionCommand {}
+
+  /** Accepts an action's report, or reopens the action and states what remains to be done. */
+  @Stored("AnswerAction")
+  @CommandLabel("Accept an action, or open it again")
+  record AnswerAction(String action, boolean accepts, Optional<String> text)
+      implements ActionCommand {}
+}

@@ -1,0 +1,12 @@
+package org.candour.application.command;
+
+/** A command on a case. */
+public sealed interface CaseCommand extends Command
+    permits ActionCommand,
+        AgencyCommand,
+        CorrectionCommand,
+        DecisionCommand,
+        ProgressCommand,
+        ReviewCommand,
+        ScrutinyCommand,
+        ErasureCommand.Erase {}

@@ -1,0 +1,162 @@
+package org.candour.domain.journal;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
+
+/** An event about who has access to a case. */
+public sealed interface AccessEvent extends JournalEvent {
+  /**
+   * A person now represents an agency in this case and so has access to it.
+   *
+   * @param contact whether they are the agency's contact, who nominates its other representatives
+   */
+  @Stored("takes-part")
+  record TakesPart(String agency, PersonId person, boolean contact) implements AccessEvent {}
+
+  /** A person no longer represents an agency in this case. */
+  @Stored("takes-part-no-longer")
+  record TakesPartNoLonger(String agency, PersonId person) implements AccessEvent {}
+
+  /** A person has a conflict of interest and loses access to the case, whatever their roles. */
+  @Stored("conflict-declared")
+  record ConflictDeclared(PersonId person, Map<String, Value> answers) implements AccessEvent {
+    public ConflictDeclared {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ConflictDeclared(person, other);
+    }
+  }
+
+  /** A declared conflict of interest has ended. */
+  @Stored("conflict-ended")
+  record ConflictEnded(PersonId person, Map<String, Value> answers) implements AccessEvent {
+    public ConflictEnded {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ConflictEnded(person, other);
+    }
+  }
+
+  /**
+   * A person made the declarations that the framework requires before papers are shown, identified
+   * by their framework ids.
+   */
+  @Stored("declarations-made")
+  record DeclarationsMade(PersonId person, Set<String> declarations) implements AccessEvent {
+    public DeclarationsMade {
+      declarations = Set.copyOf(declarations);
+    }
+  }
+
+  /** A person requested access to the case. The reason is a personal value. */
+  @Stored("access-asked")
+  record AccessAsked(PersonId person, Map<String, Value> answers) implements AccessEvent {
+    public AccessAsked {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AccessAsked(person, other);
+    }
+  }
+
+  /**
+   * Access was granted up to and including this day (Europe/London). No entry records its expiry.
+   */
+  @Stored("access-given")
+  record AccessGiven(PersonId person, LocalDate until, Map<String, Value> answers)
+      implements AccessEvent {
+    public AccessGiven {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AccessGiven(person, until, other);
+    }
+  }
+
+  /** An access request was refused. */
+  @Stored("access-refused")
+  record AccessRefused(PersonId person, Map<String, Value> answers) implements AccessEvent {
+    public AccessRefused {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AccessRefused(person, other);
+    }
+  }
+
+  /**
+   * One member approved a response of their body to an access request. It takes effect once as many
+   * members have approved as the body's rule requires.
+   *
+   * @param until the last day of access for a grant; otherwise empty
+   */
+  @Stored("answer-agreed")
+  record AnswerAgreed(
+      PersonId person, Reply act, Optional<LocalDate> until, Map<String, Value> answers)
+      implements AccessEvent {
+    /** The proposed response to the request. */
+    public enum Reply {
+      GIVE,
+      REFUSE,
+      /** Revoke access that was granted. */
+      END
+    }
+
+    public AnswerAgreed {
+      until = act == Reply.GIVE ? until : Optional.empty();
+      answers = Map.copyOf(answers);
+    }
+
+    /**
+     * Returns the event to record once enough members have approved. Empty for a grant without a
+     * date.
+     */
+    public Optional<JournalEvent> said() {
+      return switch (act) {
+        case GIVE -> until.map(day -> new AccessGiven(person, day, answers));
+        case REFUSE -> Optional.of(new AccessRefused(person, answers));
+        case END -> Optional.of(new AccessEnded(person, answers));
+      };
+    }
+
+    /** Returns whether both propose the same response, ignoring the reasons given. */
+    public boolean isSame(AnswerAgreed other) {
+      return withAnswers(other.answers()).equals(other);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AnswerAgreed(person, act, until, other);
+    }
+  }
+
+  /** Access was revoked before its last day. */
+  @Stored("access-ended")
+  record AccessEnded(PersonId person, Map<String, Value> answers) implements AccessEvent {
+    public AccessEnded {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AccessEnded(person, other);
+    }
+  }
+}

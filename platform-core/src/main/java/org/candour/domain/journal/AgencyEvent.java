@@ -1,0 +1,49 @@
+package org.candour.domain.journal;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+
+/** An event that asks agencies for the information they hold. */
+public sealed interface AgencyEvent extends JournalEvent {
+  /** These agencies are asked for the information they hold. */
+  @Stored("agencies-named")
+  record AgenciesNamed(String review, Set<String> agencies) implements AgencyEvent {
+    public AgenciesNamed {
+      agencies = Set.copyOf(agencies);
+    }
+  }
+
+  /**
+   * A further request was sent to agencies that owe something in a step: with its own deadline,
+   * with a message from the business unit (stored as an answer), or as a reminder.
+   *
+   * @param by the deadline; empty if unchanged
+   * @param again whether it is a reminder
+   */
+  @Stored("agencies-asked")
+  record AgenciesAsked(
+      String review,
+      String step,
+      Set<String> agencies,
+      Optional<LocalDate> by,
+      boolean again,
+      Map<String, Value> answers)
+      implements AgencyEvent {
+    /** The answer key for the message. */
+    public static final String WORDS = "words";
+
+    public AgenciesAsked {
+      agencies = Set.copyOf(agencies);
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AgenciesAsked(review, step, agencies, by, again, other);
+    }
+  }
+}

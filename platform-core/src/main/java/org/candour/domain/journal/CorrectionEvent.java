@@ -1,0 +1,63 @@
+package org.candour.domain.journal;
+
+import java.util.Map;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+
+/** An event that corrects, confirms or disputes an earlier entry. */
+public sealed interface CorrectionEvent extends JournalEvent {
+  /**
+   * An earlier entry was corrected.
+   *
+   * @param place the sequence number of that entry
+   * @param field the answer replaced, {@code happened} for the event time, or {@code withdrawn}
+   */
+  @Stored("corrected")
+  record Corrected(long place, String field, Map<String, Value> answers)
+      implements CorrectionEvent {
+    /** The field name for a correction of the event time. */
+    public static final String HAPPENED = "happened";
+
+    /** The field name for a correction stating that the event never happened. */
+    public static final String WITHDRAWN = "withdrawn";
+
+    public Corrected {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new Corrected(place, field, other);
+    }
+  }
+
+  /**
+   * A user stated whether the record of a meeting is correct. From the meeting's chair or the
+   * business unit, this confirms what a member recorded.
+   *
+   * @param place the sequence number of the entry based on the meeting
+   */
+  @Stored("record-answered")
+  record RecordAnswered(long place, Answer answer, Map<String, Value> answers)
+      implements CorrectionEvent {
+    /** The user's response. */
+    public enum Answer {
+      RIGHT,
+      /** Confirmed by the meeting's chair or the business unit, so the record takes effect. */
+      CONFIRMED,
+      /** The user is recorded as present but did not attend. */
+      NOT_THERE,
+      /** The user voted differently or did not agree. */
+      VOTED_OTHERWISE
+    }
+
+    public RecordAnswered {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new RecordAnswered(place, answer, other);
+    }
+  }
+}

@@ -1,0 +1,239 @@
+package org.candour.domain.journal;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.storage.Stored;
+
+/** An event about a decision, its endorsement or a disagreement over it. */
+public sealed interface DecisionEvent extends StepEvent {
+  /**
+   * A decision was made.
+   *
+   * @param sitting the sitting, if a body decided
+   * @param adopts the sequence number of an earlier report without effect that this decision adopts
+   */
+  @Stored("decision-made")
+  record DecisionMade(
+      String review,
+      String step,
+      String option,
+      Map<String, Value> answers,
+      Optional<Sitting> sitting,
+      Optional<Long> adopts)
+      implements DecisionEvent {
+    public DecisionMade {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new DecisionMade(review, step, option, other, sitting, adopts);
+    }
+
+    @Override
+    public Optional<Sitting> basedOnSitting() {
+      return sitting;
+    }
+  }
+
+  /**
+   * An endorser responded: agreed, challenged, endorsed or accepted.
+   *
+   * @param sitting the sitting, if a body responded at a meeting
+   */
+  @Stored("endorsement-given")
+  record EndorsementGiven(
+      String review,
+      String step,
+      String outcome,
+      Map<String, Value> answers,
+      Optional<Sitting> sitting)
+      implements DecisionEvent {
+    public EndorsementGiven {
+      answers = Map.copyOf(answers);
+    }
+
+    /** Creates an endorsement given outside a meeting. */
+    public EndorsementGiven(
+        String review, String step, String outcome, Map<String, Value> answers) {
+      this(review, step, outcome, answers, Optional.empty());
+    }
+
+    @Override
+    public Optional<Sitting> basedOnSitting() {
+      return sitting;
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new EndorsementGiven(review, step, outcome, other, sitting);
+    }
+  }
+
+  /** The decision makers disagree, so the question enters the escalation path. */
+  @Stored("disagreement-raised")
+  record DisagreementRaised(
+      String review, String step, Map<String, Value> answers, Optional<Sitting> sitting)
+      implements DecisionEvent {
+    public DisagreementRaised {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new DisagreementRaised(review, step, other, sitting);
+    }
+
+    @Override
+    public Optional<Sitting> basedOnSitting() {
+      return sitting;
+    }
+  }
+
+  /**
+   * The question was escalated to the next level.
+   *
+   * @param rung the level reached, starting at 1
+   * @param sitting the sitting at which a body escalated it; empty if there was no meeting
+   */
+  @Stored("disagreement-escalated")
+  record DisagreementEscalated(
+      String review, String step, int rung, Map<String, Value> answers, Optional<Sitting> sitting)
+      implements DecisionEvent {
+    public DisagreementEscalated {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new DisagreementEscalated(review, step, rung, other, sitting);
+    }
+
+    @Override
+    public Optional<Sitting> basedOnSitting() {
+      return sitting;
+    }
+  }
+
+  /**
+   * The current escalation level settled the question, and its option becomes the decision.
+   *
+   * @param sitting the sitting, if a body settled it; empty in entries written before bodies
+   *     settled at meetings
+   * @param adopts the sequence number of an earlier report without effect that this settlement
+   *     adopts
+   */
+  @Stored("disagreement-settled")
+  record DisagreementSettled(
+      String review,
+      String step,
+      String option,
+      Map<String, Value> answers,
+      Optional<Sitting> sitting,
+      Optional<Long> adopts)
+      implements DecisionEvent {
+    public DisagreementSettled {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new DisagreementSettled(review, step, option, other, sitting, adopts);
+    }
+
+    @Override
+    public Optional<Sitting> basedOnSitting() {
+      return sitting;
+    }
+  }
+
+  /** The attendance behind a decision in this case was corrected in the body's journal. */
+  @Stored("attendance-corrected")
+  record AttendanceCorrected(
+      String review, String step, String body, String meeting, String item, Sitting sitting)
+      implements DecisionEvent {}
+
+  /**
+   * One member approved a proposed act of their body. It takes effect once as many members have
+   * approved as the body's rule requires.
+   *
+   * @param to the outcome, the option, or the rule of the deadline to extend
+   * @param until the new deadline for an extension; otherwise empty
+   */
+  @Stored("agreed")
+  record Agreed(
+      String review,
+      String step,
+      Act act,
+      String to,
+      Optional<LocalDate> until,
+      Map<String, Value> answers)
+      implements DecisionEvent {
+    /** The proposed act. */
+    public enum Act {
+      ENDORSE,
+      EXTEND,
+      SETTLE
+    }
+
+    public Agreed {
+      answers = Map.copyOf(answers);
+    }
+
+    /** Creates a member's approval of this endorsement. */
+    public static Agreed to(EndorsementGiven endorsementGiven) {
+      return new Agreed(
+          endorsementGiven.review(),
+          endorsementGiven.step(),
+          Act.ENDORSE,
+          endorsementGiven.outcome(),
+          Optional.empty(),
+          endorsementGiven.answers());
+    }
+
+    /** Creates a member's approval of this extension. */
+    public static Agreed to(Extended extended) {
+      return new Agreed(
+          extended.review(),
+          extended.step(),
+          Act.EXTEND,
+          extended.rule(),
+          Optional.of(extended.until()),
+          extended.answers());
+    }
+
+    /** Creates a member's approval of this settlement. */
+    public static Agreed to(DisagreementSettled disagreementSettled) {
+      return new Agreed(
+          disagreementSettled.review(),
+          disagreementSettled.step(),
+          Act.SETTLE,
+          disagreementSettled.option(),
+          Optional.empty(),
+          disagreementSettled.answers());
+    }
+
+    /**
+     * Returns the event to record once enough members have approved. Empty for a grant without a
+     * date.
+     */
+    public Optional<JournalEvent> said() {
+      return switch (act) {
+        case ENDORSE -> Optional.of(new EndorsementGiven(review, step, to, answers));
+        case EXTEND -> until.map(day -> new Extended(review, step, to, day, answers));
+        case SETTLE ->
+            Optional.of(
+                new DisagreementSettled(
+                    review, step, to, answers, Optional.empty(), Optional.empty()));
+      };
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new Agreed(review, step, act, to, until, other);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package org.candour.domain.journal;
+
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+
+/** An event in a body's journal about the arrangements for a meeting. */
+public sealed interface MeetingEvent extends JournalEvent {
+  /** A meeting was called. */
+  @Stored("meeting-called")
+  record MeetingCalled(String meeting, EventTime startsAt, MeetingMode mode)
+      implements MeetingEvent {}
+
+  /** A meeting was rescheduled. */
+  @Stored("meeting-moved")
+  record MeetingMoved(String meeting, EventTime startsAt) implements MeetingEvent {}
+
+  /** A meeting was cancelled. */
+  @Stored("meeting-called-off")
+  record MeetingCalledOff(String meeting, Map<String, Value> answers) implements MeetingEvent {
+    public MeetingCalledOff {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new MeetingCalledOff(meeting, other);
+    }
+  }
+
+  /**
+   * A meeting's online joining link was set. The URL is the answer {@link #LINK}; "not known"
+   * removes it.
+   */
+  @Stored("meeting-linked")
+  record MeetingLinked(String meeting, Map<String, Value> answers) implements MeetingEvent {
+    /** The answer key for the URL. */
+    public static final String LINK = "link";
+
+    public MeetingLinked {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new MeetingLinked(meeting, other);
+    }
+  }
+
+  /**
+   * An invitee said whether they will attend.
+   *
+   * @param deputy the person attending in their place
+   */
+  @Stored("meeting-answered")
+  record MeetingAnswered(String meeting, PersonId person, boolean comes, Optional<PersonId> deputy)
+      implements MeetingEvent {}
+
+  /** A file was attached to a meeting. */
+  @Stored("meeting-file-attached")
+  record MeetingFileAttached(String meeting, AttachedFile file, Map<String, Value> answers)
+      implements MeetingEvent {
+    public MeetingFileAttached {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public Optional<AttachedFile> attachedFile() {
+      return Optional.of(file);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new MeetingFileAttached(meeting, file, other);
+    }
+  }
+}

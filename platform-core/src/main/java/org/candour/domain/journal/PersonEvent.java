@@ -1,0 +1,60 @@
+package org.candour.domain.journal;
+
+import java.util.Map;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
+
+/** An event in a partnership's journal about a person's name or contact details. */
+public sealed interface PersonEvent extends JournalEvent {
+  /**
+   * A person was added, or their name or work email address changed. Both are answers ({@link
+   * #NAME} and {@link #ADDRESS}), so they are stored outside the journal. An omitted address leaves
+   * the previous one unchanged.
+   */
+  @Stored("person-named")
+  record PersonNamed(PersonId person, Map<String, Value> answers) implements PersonEvent {
+    /** The answer key for the name. */
+    public static final String NAME = "name";
+
+    /** The answer key for the work email address; "not known" removes it. */
+    public static final String ADDRESS = "address";
+
+    public PersonNamed {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new PersonNamed(person, other);
+    }
+  }
+
+  /**
+   * A person's telephone number and cover arrangements, replacing any earlier ones. All are
+   * answers, so they are stored outside the journal.
+   */
+  @Stored("how-to-reach")
+  record HowToReach(PersonId person, Map<String, Value> answers) implements PersonEvent {
+    /** The answer key for the telephone number. */
+    public static final String TELEPHONE = "telephone";
+
+    /** The answer key for the id of the person providing cover. */
+    public static final String COVERED_BY = "covered-by";
+
+    /** The answer key for the first day of cover. */
+    public static final String COVERED_FROM = "covered-from";
+
+    /** The answer key for the last day of cover. */
+    public static final String COVERED_UNTIL = "covered-until";
+
+    public HowToReach {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new HowToReach(person, other);
+    }
+  }
+}

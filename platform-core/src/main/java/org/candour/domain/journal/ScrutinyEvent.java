@@ -1,0 +1,48 @@
+package org.candour.domain.journal;
+
+import java.util.Map;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+
+/** A scrutineer's note on a case, or the response to one. */
+public sealed interface ScrutinyEvent extends JournalEvent {
+  /** A scrutineer's note on a case. It is not binding, but a challenge expects a response. */
+  @Stored("scrutiny-noted")
+  record ScrutinyNoted(Note note, Map<String, Value> answers) implements ScrutinyEvent {
+    /** The answer key for the text of a note or of a response to one. */
+    public static final String TEXT = "text";
+
+    /** The kind of note. */
+    public enum Note {
+      OBSERVATION,
+      CHALLENGE,
+      FINDING
+    }
+
+    public ScrutinyNoted {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ScrutinyNoted(note, other);
+    }
+  }
+
+  /**
+   * A scrutineer's challenge was answered.
+   *
+   * @param place the sequence number of the challenge
+   */
+  @Stored("challenge-answered")
+  record ChallengeAnswered(long place, Map<String, Value> answers) implements ScrutinyEvent {
+    public ChallengeAnswered {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ChallengeAnswered(place, other);
+    }
+  }
+}

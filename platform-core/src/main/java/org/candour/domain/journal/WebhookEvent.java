@@ -1,0 +1,22 @@
+package org.candour.domain.journal;
+
+import java.util.Set;
+import org.candour.domain.storage.Stored;
+
+/** An event about a partnership's webhooks. */
+public sealed interface WebhookEvent extends JournalEvent {
+  /**
+   * A webhook for case changes was switched on or off.
+   *
+   * @param callback the webhook's id
+   * @param server its host name
+   * @param kinds the changes it subscribes to, as {@link ChangeKind} codes
+   */
+  @Stored("program-told")
+  record ProgramTold(String callback, String server, Set<String> kinds, boolean told)
+      implements WebhookEvent {
+    public ProgramTold {
+      kinds = Set.copyOf(kinds);
+    }
+  }
+}
