@@ -9,6 +9,7 @@ import java.util.Set;
 import org.candour.application.casemigration.DryRunExecutor;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredPartnership;
 import org.candour.domain.tenancy.PartnershipId;
@@ -73,13 +74,15 @@ public class BackgroundWork {
   public boolean runNextBatch(PartnershipId partnership, String node) {
     String lease = "behind-" + partnership.value();
     boolean leaseAcquired =
-        store.inTransactionWithRetry(tx -> tx.leases().tryLease(lease, node, LEASE));
+        store.inTransactionWithRetry(
+            tx -> tx.repository(LeaseRepository.class).tryLease(lease, node, LEASE));
     boolean moreWork =
         leaseAcquired
             && (trials.runNextBatch(partnership, TRIAL_BATCH_SIZE)
                 || casework.moves().migrateNextBatch(partnership, MIGRATION_BATCH_SIZE));
     if (leaseAcquired && !moreWork) {
-      store.inTransactionWithRetry(tx -> tx.leases().tryLease(lease, node, Duration.ZERO));
+      store.inTransactionWithRetry(
+          tx -> tx.repository(LeaseRepository.class).tryLease(lease, node, Duration.ZERO));
     }
     return moreWork;
   }

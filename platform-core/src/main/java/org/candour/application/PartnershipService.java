@@ -8,7 +8,7 @@ import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
-import org.candour.application.store.Store;
+import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.StoredFramework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -49,7 +49,7 @@ public record PartnershipService(QueryRunner queries) {
   }
 
   private static List<StoredFramework> frameworks(RequestContext request) {
-    Store.Partnerships partnerships = request.tx().partnerships();
+    PartnershipRepository partnerships = request.tx().partnerships();
     Set<Integer> withdrawn = partnerships.withdrawn(request.partnership());
     return partnerships.frameworks(request.partnership()).stream()
         .filter(storedFramework -> !withdrawn.contains(storedFramework.version()))

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.store.DatabaseUnavailableException;
+import org.candour.application.store.RateLimitRepository;
 import org.candour.application.store.Store;
 import org.candour.application.store.WriteConflictException;
 import org.candour.proof.ByteString;
@@ -94,11 +95,12 @@ public class RateLimiter {
       }
     }
     boolean tidy = requestCount.incrementAndGet() % CLEANUP_INTERVAL == 0;
-    return store.inTransactionWithRetry(tx -> takeShared(applicable, tidy, tx.rateLimits()));
+    return store.inTransactionWithRetry(
+        tx -> takeShared(applicable, tidy, tx.repository(RateLimitRepository.class)));
   }
 
   private static Optional<Duration> takeShared(
-      List<Bucket> applicable, boolean tidy, Store.Asked shared) {
+      List<Bucket> applicable, boolean tidy, RateLimitRepository shared) {
     if (tidy) {
       shared.deleteFull();
     }
@@ -126,7 +128,9 @@ public class RateLimiter {
       store.inTransaction(
           tx -> {
             applicable.forEach(
-                bucket -> tx.rateLimits().refund(bucket.hash(), bucket.refillInterval()));
+                bucket ->
+                    tx.repository(RateLimitRepository.class)
+                        .refund(bucket.hash(), bucket.refillInterval()));
             return applicable;
           });
     } catch (WriteConflictException | DatabaseUnavailableException e) {

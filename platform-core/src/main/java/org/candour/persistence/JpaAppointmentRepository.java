@@ -6,9 +6,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.store.AppointmentRepository;
 import org.candour.application.store.AppointmentRow;
 import org.candour.application.store.PersonRow;
-import org.candour.application.store.Store;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -16,7 +16,7 @@ import org.candour.persistence.jpa.JpaAppointment;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
 
-record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Store.Appointments {
+record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements AppointmentRepository {
 
   @Override
   public void upsertPerson(PartnershipId partnership, PersonRow person) {

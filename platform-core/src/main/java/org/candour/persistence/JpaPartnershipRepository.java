@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.store.Ids;
-import org.candour.application.store.Store;
+import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredFramework;
 import org.candour.application.store.StoredPartnership;
@@ -17,7 +17,7 @@ import org.candour.persistence.jpa.JpaPartnership;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
 
-record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Store.Partnerships {
+record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements PartnershipRepository {
 
   @Override
   public void open(PartnershipId partnership, String name, Instant at) {

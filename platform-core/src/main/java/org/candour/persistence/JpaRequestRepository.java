@@ -10,7 +10,7 @@ import org.candour.application.store.AccessLogRow;
 import org.candour.application.store.PageOfCases;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.RefusalRow;
-import org.candour.application.store.Store;
+import org.candour.application.store.RequestRepository;
 import org.candour.application.store.StoredReply;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -18,7 +18,7 @@ import org.candour.persistence.jpa.JpaReply;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
 
-record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements Store.Requests {
+record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestRepository {
 
   @Override
   public Optional<StoredReply> reply(

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.candour.application.calendar.DeadlineRecalculator;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.CommandContext;
+import org.candour.application.store.JournalRepository;
 import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
@@ -99,7 +100,7 @@ class DependencyDirectionTest {
         .doNotHaveSimpleName("RefusalChainWriter") // refusals are not accepted by the engine
         .should()
         .callMethodWhere(
-            target(owner(type(Store.Journals.class))).and(target(nameMatching("append"))))
+            target(owner(type(JournalRepository.class))).and(target(nameMatching("append"))))
         .because("it hash-chains entries and splits out personal data")
         .check(CORE);
     noClasses()

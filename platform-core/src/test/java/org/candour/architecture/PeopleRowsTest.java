@@ -8,7 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import org.candour.application.store.Store;
+import org.candour.application.store.AppointmentRepository;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,7 @@ class PeopleRowsTest {
         .doNotHaveFullyQualifiedName("org.candour.application.people.PartnershipJournal")
         .should()
         .callMethodWhere(
-            target(owner(type(Store.Appointments.class)))
+            target(owner(type(AppointmentRepository.class)))
                 .and(target(nameMatching("upsertPerson|appoint|change"))))
         .because("they are read again only when that journal has a newer entry")
         .check(

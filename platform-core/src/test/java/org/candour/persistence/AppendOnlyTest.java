@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import org.candour.application.store.opening.ClosingRow;
+import org.candour.application.store.admin.ClosingRow;
+import org.candour.application.store.admin.ProvisioningRepository;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class AppendOnlyTest {
     db.run(
         tx -> {
           tx.requests().logRead(db.here(), TestStore.read(TestStore.id(), subject));
-          tx.provisioning()
+          tx.repository(ProvisioningRepository.class)
               .recordClosing(db.here(), new ClosingRow(1, true, TestStore.NOW, TestStore.SAM));
         });
     db.insertLegacyRefusal(subject, "quorum");

@@ -37,6 +37,7 @@ import org.candour.application.files.FileView;
 import org.candour.application.files.FilesView;
 import org.candour.application.files.IncomingFile;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.files.FileRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.persistence.LateAttendanceCorrectionTest.DecidedCase;
@@ -153,7 +154,9 @@ class AttachedFilesTest {
       FileView file = done(ground.attach("manager", ground.theCase(), sent("a.pdf", pdf)));
       assertArrayEquals(pdf, ground.content("inspector", ground.theCase(), file.id()));
       assertEquals(ByteString.of(pdf).sha256().hex(), file.hash());
-      ByteString kept = db.get(tx -> tx.files().chunk(db.here(), file.id(), 0)).orElseThrow();
+      ByteString kept =
+          db.get(tx -> tx.repository(FileRepository.class).chunk(db.here(), file.id(), 0))
+              .orElseThrow();
       assertTrue(!new String(kept.array(), StandardCharsets.ISO_8859_1).contains("%PDF"));
     }
     assertTrue(ground.checked().isIntact(), () -> ground.checked().lines().toString());
@@ -246,7 +249,9 @@ class AttachedFilesTest {
     assertEquals(
         Optional.empty(),
         ground.files().open(ground.panel().who("manager"), ground.theCase(), second.id()));
-    assertEquals(Optional.empty(), db.get(tx -> tx.files().chunk(db.here(), second.id(), 0)));
+    assertEquals(
+        Optional.empty(),
+        db.get(tx -> tx.repository(FileRepository.class).chunk(db.here(), second.id(), 0)));
     assertTrue(ground.checked().isIntact());
     assertTrue(
         ground

@@ -15,7 +15,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.ReviewCommand;
 import org.candour.application.request.ListRows;
-import org.candour.application.store.Store.ChangedCases;
+import org.candour.application.store.ChangedCases;
 import org.candour.application.worklist.ChangeCursor;
 import org.candour.domain.criteria.Value;
 import org.candour.persistence.LateAttendanceCorrectionTest.PanelFixture;

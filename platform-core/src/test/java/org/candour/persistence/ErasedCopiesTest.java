@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import org.candour.application.store.MeetingItemRow;
 import org.candour.application.store.MeetingRow;
 import org.candour.application.store.StoredReply;
+import org.candour.application.store.erasure.ErasureRepository;
 import org.candour.persistence.sql.ErasureTargets;
 import org.candour.persistence.sql.Sql;
 import org.candour.proof.ByteString;
@@ -80,13 +81,13 @@ class ErasedCopiesTest {
     String caseId = (String) TenancyTest.fill(db).getOrDefault("Cases.byId", List.of()).get(0);
     assertThat(ErasureTargets.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") > 0);
 
-    db.run(tx -> tx.erasures().deleteDrafts(db.there(), caseId));
-    db.run(tx -> tx.erasures().deleteWorkingData(db.there()));
+    db.run(tx -> tx.repository(ErasureRepository.class).deleteDrafts(db.there(), caseId));
+    db.run(tx -> tx.repository(ErasureRepository.class).deleteWorkingData(db.there()));
     assertThat(ErasureTargets.DRAFTS.keySet())
         .as("another tenant's erasure")
         .allMatch(table -> rows(db, table, "true") > 0);
 
-    db.run(tx -> tx.erasures().deleteDrafts(db.here(), caseId));
+    db.run(tx -> tx.repository(ErasureRepository.class).deleteDrafts(db.here(), caseId));
     assertThat(ErasureTargets.DRAFTS.keySet())
         .allMatch(
             table ->
@@ -96,7 +97,7 @@ class ErasedCopiesTest {
                         table.equals("minutes_text") ? "part = 'i1'" : "subject = '" + caseId + "'")
                     == 0);
 
-    db.run(tx -> tx.erasures().deleteWorkingData(db.here()));
+    db.run(tx -> tx.repository(ErasureRepository.class).deleteWorkingData(db.here()));
     assertThat(ErasureTargets.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") == 0);
     assertThat(ErasureTargets.REMOVE.keySet()).allMatch(table -> rows(db, table, "true") == 0);
     assertThat(rows(db, "draft_revision", "true")).isZero();

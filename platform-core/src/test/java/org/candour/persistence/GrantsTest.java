@@ -15,12 +15,16 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.candour.application.auth.SessionRepository;
+import org.candour.application.auth.SessionRow;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.DueRow;
-import org.candour.application.store.SessionRow;
-import org.candour.application.store.Store;
+import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.QueueTotalsRepository;
+import org.candour.application.store.RateLimitRepository;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredFramework;
+import org.candour.application.store.admin.RestoreRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
@@ -73,14 +77,15 @@ class GrantsTest {
           tx.partnerships().all();
           tx.partnerships().find(fresh);
           tx.appointments().partnershipsOf(TestStore.SAM);
-          tx.leases().tryLease("lease-" + fresh, "node", Duration.ofSeconds(1));
-          signInAndOut(tx.sessions());
-          tx.leases().clock();
-          useRateLimits(tx.rateLimits());
-          tx.totals().waiting();
-          tx.totals().failed();
-          tx.restores().pending();
-          tx.restores().markProcessed(TestStore.NOW);
+          tx.repository(LeaseRepository.class)
+              .tryLease("lease-" + fresh, "node", Duration.ofSeconds(1));
+          signInAndOut(tx.repository(SessionRepository.class));
+          tx.repository(LeaseRepository.class).clock();
+          useRateLimits(tx.repository(RateLimitRepository.class));
+          tx.repository(QueueTotalsRepository.class).waiting();
+          tx.repository(QueueTotalsRepository.class).failed();
+          tx.repository(RestoreRepository.class).pending();
+          tx.repository(RestoreRepository.class).markProcessed(TestStore.NOW);
         });
     String id = db.openCase(db.here());
     db.addSamAndPat(db.here());
@@ -131,14 +136,14 @@ class GrantsTest {
     return rights;
   }
 
-  private static void useRateLimits(Store.Asked asked) {
+  private static void useRateLimits(RateLimitRepository asked) {
     asked.take(TestStore.sha(), 1, Duration.ofMinutes(1));
     asked.take(TestStore.sha(), 1, Duration.ofMinutes(1));
     asked.refund(TestStore.sha(), Duration.ofMinutes(1));
     asked.deleteFull();
   }
 
-  private static void signInAndOut(Store.Sessions sessions) {
+  private static void signInAndOut(SessionRepository sessions) {
     SessionRow session =
         new SessionRow(
             TestStore.sha(),

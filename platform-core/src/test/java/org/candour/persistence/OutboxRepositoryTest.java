@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.candour.application.Casework;
 import org.candour.application.mail.OutboxDelivery;
+import org.candour.application.mail.OutboxRepository;
+import org.candour.application.mail.OutboxRow;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.DatabaseUnavailableException;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
-import org.candour.application.store.mail.OutboxRepository;
-import org.candour.application.store.mail.OutboxRow;
 import org.candour.domain.tenancy.PersonId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,9 @@ class OutboxRepositoryTest {
 
   private static List<OutboxRow> take(TestStore db, Instant now) {
     return db.get(
-        tx -> tx.outbox().claimMail(db.here(), ready(now), now.plus(Duration.ofMinutes(5))));
+        tx ->
+            tx.repository(OutboxRepository.class)
+                .claimMail(db.here(), ready(now), now.plus(Duration.ofMinutes(5))));
   }
 
   private static List<String> ids(List<OutboxRow> rows) {
@@ -50,9 +53,15 @@ class OutboxRepositoryTest {
     String subject = db.openCase(db.here());
     OutboxRow first = message(TestStore.SAM, subject, "1");
     OutboxRow moved = message(TestStore.SAM, subject, "2");
-    db.run(tx -> tx.outbox().put(db.here(), List.of(first, moved)));
-    db.run(tx -> tx.outbox().put(db.here(), List.of(message(TestStore.SAM, subject, "1"))));
-    db.run(tx -> tx.outbox().put(db.here(), List.of(message(TestStore.PAT, subject, "1"))));
+    db.run(tx -> tx.repository(OutboxRepository.class).put(db.here(), List.of(first, moved)));
+    db.run(
+        tx ->
+            tx.repository(OutboxRepository.class)
+                .put(db.here(), List.of(message(TestStore.SAM, subject, "1"))));
+    db.run(
+        tx ->
+            tx.repository(OutboxRepository.class)
+                .put(db.here(), List.of(message(TestStore.PAT, subject, "1"))));
     List<OutboxRow> taken = take(db, NOW);
     assertEquals(ids(List.of(first, moved)).stream().sorted().toList(), ids(taken));
     assertEquals(1, taken.stream().map(OutboxRow::mail).distinct().count());
@@ -64,13 +73,19 @@ class OutboxRepositoryTest {
   void give_a_mail_to_another_worker_under_the_same_id_when_the_claim_expires(TestStore db) {
     db.addSamAndPat(db.here());
     String subject = db.openCase(db.here());
-    db.run(tx -> tx.outbox().put(db.here(), List.of(message(TestStore.SAM, subject, "1"))));
+    db.run(
+        tx ->
+            tx.repository(OutboxRepository.class)
+                .put(db.here(), List.of(message(TestStore.SAM, subject, "1"))));
     OutboxRow taken = take(db, NOW).get(0);
     assertEquals(List.of(), take(db, NOW.plusSeconds(60)));
     OutboxRow again = take(db, LATER).get(0);
     assertEquals(taken.mail(), again.mail());
     assertEquals(2, again.tries());
-    db.run(tx -> tx.outbox().end(db.here(), List.of(taken.id()), OutboxRow.State.SENT, "", LATER));
+    db.run(
+        tx ->
+            tx.repository(OutboxRepository.class)
+                .end(db.here(), List.of(taken.id()), OutboxRow.State.SENT, "", LATER));
     assertEquals(List.of(), take(db, LATER.plus(Duration.ofDays(1))));
   }
 
@@ -79,7 +94,10 @@ class OutboxRepositoryTest {
   void do_not_resend_if_the_database_fails_while_recording_delivery(TestStore db) {
     db.addSamAndPat(db.here());
     String subject = db.openCase(db.here());
-    db.run(tx -> tx.outbox().put(db.here(), List.of(message(TestStore.SAM, subject, "1"))));
+    db.run(
+        tx ->
+            tx.repository(OutboxRepository.class)
+                .put(db.here(), List.of(message(TestStore.SAM, subject, "1"))));
     AtomicBoolean goes = new AtomicBoolean(true);
     Store failing =
         new Store() {
@@ -101,7 +119,7 @@ class OutboxRepositoryTest {
     String subject = db.openCase(db.here());
     db.run(
         tx ->
-            tx.outbox()
+            tx.repository(OutboxRepository.class)
                 .put(
                     db.here(),
                     List.of(
@@ -110,7 +128,7 @@ class OutboxRepositoryTest {
     List<OutboxRow> all = new ArrayList<>();
     db.run(
         tx -> {
-          all.addAll(tx.outbox().claimMail(db.here(), ready(NOW), LATER));
+          all.addAll(tx.repository(OutboxRepository.class).claimMail(db.here(), ready(NOW), LATER));
           // the second worker skips rows that the first has locked
           all.addAll(take(db, NOW));
         });
@@ -133,20 +151,22 @@ class OutboxRepositoryTest {
             OutboxRow.of(TestStore.id(), TestStore.SAM, "yours", subject, "a", "late", LATER));
     db.run(
         tx -> {
-          tx.outbox().put(db.here(), rows);
+          tx.repository(OutboxRepository.class).put(db.here(), rows);
           for (int row : List.of(0, 4, 5)) {
-            tx.outbox()
+            tx.repository(OutboxRepository.class)
                 .end(db.here(), List.of(rows.get(row).id()), OutboxRow.State.SENT, "", LATER);
           }
-          tx.outbox().end(db.here(), ids(rows.subList(1, 2)), OutboxRow.State.DROPPED, "", LATER);
-          tx.outbox().end(db.here(), ids(rows.subList(2, 3)), OutboxRow.State.FAILED, "no", LATER);
+          tx.repository(OutboxRepository.class)
+              .end(db.here(), ids(rows.subList(1, 2)), OutboxRow.State.DROPPED, "", LATER);
+          tx.repository(OutboxRepository.class)
+              .end(db.here(), ids(rows.subList(2, 3)), OutboxRow.State.FAILED, "no", LATER);
         });
     Casework casework =
         new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> LATER);
     casework.mail().purge(db.here(), Duration.ofMinutes(1));
     assertEquals(
         List.of("1", "failed", "late", "waits"),
-        db.get(tx -> tx.outbox().since(db.here(), NOW)).stream()
+        db.get(tx -> tx.repository(OutboxRepository.class).since(db.here(), NOW)).stream()
             .map(OutboxRow::occurrence)
             .sorted()
             .toList());
@@ -156,11 +176,17 @@ class OutboxRepositoryTest {
   void keep_a_job_on_one_node_until_its_lease_expires(TestStore db) throws Exception {
     String job = "job-" + db.here();
     Duration length = Duration.ofMillis(300);
-    assertTrue(db.asked(tx -> tx.leases().tryLease(job, "node-1", length)));
-    assertFalse(db.asked(tx -> tx.leases().tryLease(job, "node-2", length)));
-    assertTrue(db.asked(tx -> tx.leases().tryLease(job, "node-1", length)), "prolonged");
+    assertTrue(
+        db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-1", length)));
+    assertFalse(
+        db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-2", length)));
+    assertTrue(
+        db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-1", length)),
+        "prolonged");
     Thread.sleep(400);
-    assertTrue(db.asked(tx -> tx.leases().tryLease(job, "node-2", length)));
-    assertFalse(db.asked(tx -> tx.leases().tryLease(job, "node-1", length)));
+    assertTrue(
+        db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-2", length)));
+    assertFalse(
+        db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-1", length)));
   }
 }

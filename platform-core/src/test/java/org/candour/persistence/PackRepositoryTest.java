@@ -32,6 +32,8 @@ import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FileKeys;
 import org.candour.application.files.FileStorageConfig;
 import org.candour.application.files.IncomingFile;
+import org.candour.application.packs.PackCopyRow.State;
+import org.candour.application.packs.PackFailure;
 import org.candour.application.packs.PackListView;
 import org.candour.application.packs.PackPdfGenerator;
 import org.candour.application.packs.PackService;
@@ -41,8 +43,7 @@ import org.candour.application.packs.PackView.Part;
 import org.candour.application.packs.PackWorkTrigger;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.returns.ReturnLocator;
-import org.candour.application.store.packs.PackCopyRow.State;
-import org.candour.application.store.packs.PackFailure;
+import org.candour.application.store.LeaseRepository;
 import org.candour.document.pdf.Passage;
 import org.candour.document.pdf.PdfChecker;
 import org.candour.domain.framework.Framework;
@@ -420,14 +421,19 @@ class PackRepositoryTest {
     String lease = "packs " + busy.panel().who("manager").partnership().value();
     db.store()
         .inTransactionWithRetry(
-            tx -> tx.leases().tryLease(lease, "another worker", Duration.ofMinutes(1)));
+            tx ->
+                tx.repository(LeaseRepository.class)
+                    .tryLease(lease, "another worker", Duration.ofMinutes(1)));
 
     other.makes();
 
     assertThat(other.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.MADE);
     assertThat(busy.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.WAITS);
     db.store()
-        .inTransactionWithRetry(tx -> tx.leases().tryLease(lease, "another worker", Duration.ZERO));
+        .inTransactionWithRetry(
+            tx ->
+                tx.repository(LeaseRepository.class)
+                    .tryLease(lease, "another worker", Duration.ZERO));
     busy.runBackgroundWork();
     assertThat(busy.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.MADE);
   }

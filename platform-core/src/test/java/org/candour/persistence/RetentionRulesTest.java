@@ -54,8 +54,10 @@ import org.candour.application.retention.RetainedRecordId;
 import org.candour.application.retention.RetentionService;
 import org.candour.application.retention.RetentionView;
 import org.candour.application.store.Ids;
+import org.candour.application.store.admin.ClosingRow;
+import org.candour.application.store.admin.ProvisioningRepository;
+import org.candour.application.store.minutes.DraftMinutesRepository;
 import org.candour.application.store.minutes.MinutesTextRow;
-import org.candour.application.store.opening.ClosingRow;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
@@ -483,7 +485,7 @@ class RetentionRulesTest {
             then.who().person(),
             then.now(),
             ByteString.utf8("More Tea"));
-    db.run(tx -> tx.minutes().put(db.here(), unsent));
+    db.run(tx -> tx.repository(DraftMinutesRepository.class).put(db.here(), unsent));
     String item =
         db.store()
             .inTransaction(
@@ -730,7 +732,7 @@ class RetentionRulesTest {
             .orElseThrow();
     db.run(
         tx ->
-            tx.provisioning()
+            tx.repository(ProvisioningRepository.class)
                 .recordClosing(
                     db.here(), new ClosingRow(1, true, unit.now(), unit.who().person())));
     assertThat(unit.casework().partnerships().resolveCaller(unit.who("una"))).isPresent();

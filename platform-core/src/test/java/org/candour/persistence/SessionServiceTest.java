@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.auth.ActiveSession;
 import org.candour.application.auth.SavedForm;
+import org.candour.application.auth.SavedFormRepository;
 import org.candour.application.auth.SavedFormService;
 import org.candour.application.auth.SavedFormService.Purpose;
 import org.candour.application.auth.SessionLimits;
@@ -300,7 +301,9 @@ class SessionServiceTest {
       String last =
           forms.save(Purpose.GIVEN_BACK, db.here(), person, browser, content).orElseThrow();
       forms.drop(db.here(), person, last);
-      assertEquals(1, db.get(tx -> tx.savedForms().of(db.here(), person, now)).size());
+      assertEquals(
+          1,
+          db.get(tx -> tx.repository(SavedFormRepository.class).of(db.here(), person, now)).size());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.candour.application.store.RateLimitRepository;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,8 @@ class SharedRateLimitTest {
   private static Optional<Duration> tryAcquire(
       TestStore db, String who, int capacity, Duration refillInterval) {
     ByteString bucket = ByteString.utf8(who + db.here()).sha256();
-    return db.get(tx -> tx.rateLimits().take(bucket, capacity, refillInterval));
+    return db.get(
+        tx -> tx.repository(RateLimitRepository.class).take(bucket, capacity, refillInterval));
   }
 
   @Test
@@ -29,7 +31,10 @@ class SharedRateLimitTest {
     Duration wait = tryAcquire(db, "a", 3, HOUR).orElseThrow();
     assertTrue(wait.compareTo(HOUR) <= 0 && wait.compareTo(HOUR.minusMinutes(5)) > 0, "" + wait);
     assertEquals(Optional.empty(), tryAcquire(db, "b", 3, HOUR), "somebody else");
-    db.run(tx -> tx.rateLimits().refund(ByteString.utf8("a" + db.here()).sha256(), HOUR));
+    db.run(
+        tx ->
+            tx.repository(RateLimitRepository.class)
+                .refund(ByteString.utf8("a" + db.here()).sha256(), HOUR));
     assertEquals(Optional.empty(), tryAcquire(db, "a", 3, HOUR), "one was for nothing");
     assertTrue(tryAcquire(db, "a", 3, HOUR).isPresent());
   }
@@ -38,8 +43,8 @@ class SharedRateLimitTest {
   void is_deleted_once_it_has_expired(TestStore db) {
     tryAcquire(db, "long", 1, HOUR);
     tryAcquire(db, "short", 1, Duration.ofNanos(1_000));
-    assertTrue(db.get(tx -> tx.rateLimits().deleteFull()) > 0);
-    assertEquals(0, (int) db.get(tx -> tx.rateLimits().deleteFull()));
+    assertTrue(db.get(tx -> tx.repository(RateLimitRepository.class).deleteFull()) > 0);
+    assertEquals(0, (int) db.get(tx -> tx.repository(RateLimitRepository.class).deleteFull()));
     assertTrue(tryAcquire(db, "long", 1, HOUR).isPresent());
     assertEquals(Optional.empty(), tryAcquire(db, "short", 1, HOUR));
   }

@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.candour.application.audittrail.TreeHeadRepository;
 import org.candour.application.audittrail.TreeHeadSigner.SigningResult;
 import org.candour.proof.SignedTreeHead;
 import org.candour.proof.SigningKey;
@@ -35,7 +36,7 @@ class TreeHeadSignerTest {
   }
 
   private static List<SignedTreeHead> databaseHeads(TestStore db, AuditTrailFixture ledger) {
-    return db.get(tx -> tx.treeHeads().after(ledger.p, 0, 100));
+    return db.get(tx -> tx.repository(TreeHeadRepository.class).after(ledger.p, 0, 100));
   }
 
   @Test
@@ -87,7 +88,7 @@ class TreeHeadSignerTest {
         ledger.key.publicKey().id(), ledger.signHead().signed().orElseThrow().head().key());
     assertEquals(
         Set.of(old, ledger.key.publicKey()),
-        Set.copyOf(db.get(tx -> tx.treeHeads().keys(ledger.p))));
+        Set.copyOf(db.get(tx -> tx.repository(TreeHeadRepository.class).keys(ledger.p))));
     assertTrue(ledger.signing().keys().contains(old));
     assertEquals(List.of(), ledger.check().faults());
   }
@@ -97,7 +98,10 @@ class TreeHeadSignerTest {
       throws IOException {
     AuditTrailFixture ledger = AuditTrailFixture.on(db);
     VerificationKey verificationKey = SigningKey.generate().publicKey();
-    db.run(tx -> tx.treeHeads().addKey(ledger.p, verificationKey, AuditTrailFixture.BEGAN));
+    db.run(
+        tx ->
+            tx.repository(TreeHeadRepository.class)
+                .addKey(ledger.p, verificationKey, AuditTrailFixture.BEGAN));
     ledger.facts(ledger.first(), "Lee");
     ledger.signHead();
     String keys = Files.readString(ledger.folder.keys(ledger.p.value()));

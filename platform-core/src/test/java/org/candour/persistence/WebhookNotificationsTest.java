@@ -20,8 +20,10 @@ import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.ReviewCommand;
 import org.candour.application.crypto.AesGcmCipher;
 import org.candour.application.crypto.PartnershipKeys;
+import org.candour.application.mail.OutboxRepository;
 import org.candour.application.request.ReferenceDataCache;
-import org.candour.application.store.changes.WebhookRow;
+import org.candour.application.store.webhooks.WebhookRepository;
+import org.candour.application.store.webhooks.WebhookRow;
 import org.candour.application.webhooks.WebhookFailure;
 import org.candour.application.webhooks.WebhookMessage;
 import org.candour.application.webhooks.WebhookOutbox;
@@ -49,7 +51,7 @@ class WebhookNotificationsTest {
     var key = KEYS.of(db.here(), "callbacks");
     db.run(
         tx ->
-            tx.webhooks()
+            tx.repository(WebhookRepository.class)
                 .put(
                     db.here(),
                     new WebhookRow(
@@ -147,7 +149,9 @@ class WebhookNotificationsTest {
                 CommandOptions.now()));
     assertEquals(List.of(), delivered(db, NOW));
     assertFalse(
-        db.get(tx -> tx.outbox().undeliveredWebhooks(db.here(), 5)).stream()
+        db
+            .get(tx -> tx.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5))
+            .stream()
             .anyMatch(row -> row.callback().equals("c1")));
   }
 
@@ -164,7 +168,9 @@ class WebhookNotificationsTest {
       outgoing.markFailed(change, WebhookFailure.AWAY);
       assertTrue(outgoing.next(db.here()).isEmpty(), "nothing else is tried there either");
       Instant next =
-          db.get(tx -> tx.outbox().undeliveredWebhooks(db.here(), 5)).stream()
+          db
+              .get(tx -> tx.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5))
+              .stream()
               .filter(row -> row.mail().equals(change.id()))
               .findFirst()
               .orElseThrow()
@@ -180,10 +186,15 @@ class WebhookNotificationsTest {
         next = outgoing.next(db.here())) {
       outgoing.markFailed(next.get(), WebhookFailure.ofStatus(503));
     }
-    var left = db.get(tx -> tx.outbox().undeliveredWebhooks(db.here(), 5));
+    var left =
+        db.get(tx -> tx.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5));
     assertEquals(2, left.size());
     assertEquals(List.of(), delivered(db, late.plus(Duration.ofDays(9))));
-    assertTrue(db.asked(tx -> tx.outbox().requeue(db.here(), left.get(0).mail(), late)));
+    assertTrue(
+        db.asked(
+            tx ->
+                tx.repository(OutboxRepository.class)
+                    .requeue(db.here(), left.get(0).mail(), late)));
     assertEquals(1, delivered(db, late).size());
   }
 

@@ -5,8 +5,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
+import org.candour.application.casemigration.DryRunRepository.TrialRow;
 import org.candour.application.casemigration.DryRunView;
-import org.candour.application.store.moves.DryRunRepository.TrialRow;
 import org.candour.engine.dryrun.CaseDifference;
 
 /**

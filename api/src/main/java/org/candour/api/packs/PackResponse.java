@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.application.files.FileView;
+import org.candour.application.packs.PackCopyRow;
+import org.candour.application.packs.PackFailure;
 import org.candour.application.packs.PackView;
-import org.candour.application.store.packs.PackCopyRow;
-import org.candour.application.store.packs.PackFailure;
 import org.candour.document.pdf.Booklet.UnprintableReason;
 import org.candour.document.pdf.Passage;
 

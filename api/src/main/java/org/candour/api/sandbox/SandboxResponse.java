@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.application.admin.sandbox.SandboxState;
-import org.candour.application.store.opening.SandboxPolicyRef;
+import org.candour.application.store.admin.SandboxPolicyRef;
 import org.candour.domain.tenancy.PersonId;
 
 /**

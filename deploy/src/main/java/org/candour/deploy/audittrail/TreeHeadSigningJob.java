@@ -17,6 +17,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.audittrail.RestoreRecovery;
 import org.candour.application.audittrail.TreeHeadSigner;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
@@ -95,7 +96,9 @@ public class TreeHeadSigningJob {
     // 1.5 times the interval: the holder keeps the lease, and another node soon takes over if it
     // fails
     Duration lease = interval.plus(interval.dividedBy(2));
-    boolean ours = store.inTransactionWithRetry(tx -> tx.leases().tryLease(LEASE, node, lease));
+    boolean ours =
+        store.inTransactionWithRetry(
+            tx -> tx.repository(LeaseRepository.class).tryLease(LEASE, node, lease));
     return ours || Instant.now().isBefore(begun.plus(lease));
   }
 

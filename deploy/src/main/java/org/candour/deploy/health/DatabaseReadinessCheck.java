@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
 import org.candour.deploy.jobs.StartupMarkerServlet;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -73,6 +74,7 @@ public class DatabaseReadinessCheck implements HealthCheck {
    * it.
    */
   private void write() {
-    store.inTransactionWithRetry(tx -> tx.leases().tryLease(LEASE, node, Duration.ofMillis(1)));
+    store.inTransactionWithRetry(
+        tx -> tx.repository(LeaseRepository.class).tryLease(LEASE, node, Duration.ofMillis(1)));
   }
 }

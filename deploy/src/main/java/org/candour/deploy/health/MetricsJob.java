@@ -15,6 +15,8 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.QueueTotalsRepository;
 import org.candour.application.store.Store;
 import org.jspecify.annotations.Nullable;
 
@@ -92,10 +94,13 @@ public class MetricsJob {
 
   private static DatabaseSample sample(Store.Tx tx) {
     Instant before = Instant.now();
-    Instant instant = tx.leases().clock();
+    Instant instant = tx.repository(LeaseRepository.class).clock();
     Instant now = Instant.now();
     Instant asked = before.plus(Duration.between(before, now).dividedBy(2));
     return new DatabaseSample(
-        now, Duration.between(asked, instant), tx.totals().waiting(), tx.totals().failed());
+        now,
+        Duration.between(asked, instant),
+        tx.repository(QueueTotalsRepository.class).waiting(),
+        tx.repository(QueueTotalsRepository.class).failed());
   }
 }

@@ -34,9 +34,11 @@ import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.retention.RetainedRecordId;
-import org.candour.application.store.opening.ClosingRow;
-import org.candour.application.store.opening.SandboxPolicyRef;
-import org.candour.application.store.opening.SandboxRow;
+import org.candour.application.store.admin.ClosingRow;
+import org.candour.application.store.admin.ProvisioningRepository;
+import org.candour.application.store.admin.SandboxPolicyRef;
+import org.candour.application.store.admin.SandboxRepository;
+import org.candour.application.store.admin.SandboxRow;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
@@ -256,7 +258,8 @@ class SandboxTest {
     own.store()
         .inTransaction(
             tx -> {
-              tx.provisioning().recordClosing(new PartnershipId(partnership), row);
+              tx.repository(ProvisioningRepository.class)
+                  .recordClosing(new PartnershipId(partnership), row);
               return row;
             });
   }
@@ -353,7 +356,9 @@ class SandboxTest {
   @Test
   void that_an_earlier_release_closed_is_erased_by_the_cleanup() {
     PartnershipId sandbox = withCaseAbout("Ida Quill");
-    own.store().inTransaction(tx -> tx.sandboxes().close(new PartnershipId("kent")));
+    own.store()
+        .inTransaction(
+            tx -> tx.repository(SandboxRepository.class).close(new PartnershipId("kent")));
     assertThat(personalRows(sandbox)).isPositive();
     own.at(NOW).erasureCleanup().run(sandbox);
     assertThat(personalRows(sandbox)).isZero();

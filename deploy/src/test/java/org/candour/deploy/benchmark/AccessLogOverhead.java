@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.candour.application.Casework;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.RequestRepository;
 import org.candour.application.store.Store;
 import org.candour.config.published.YamlPolicyTexts;
 
@@ -63,13 +64,13 @@ record AccessLogOverhead(Casework with, Casework without, int cases) {
             type.getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> {
-              if (method.getName().equals("readBy") && !readings) {
+              if (method.getName().equals("logRead") && !readings) {
                 return null;
               }
               try {
                 Object answer = method.invoke(real, arguments);
-                return answer instanceof Store.Requests requests
-                    ? proxy(Store.Requests.class, requests, readings)
+                return answer instanceof RequestRepository requests
+                    ? proxy(RequestRepository.class, requests, readings)
                     : answer;
               } catch (InvocationTargetException e) {
                 throw e.getCause();

@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.PersonRow;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.admin.PartnershipProvisioner;
@@ -88,7 +89,7 @@ class BinaryLogIT {
       store.inTransactionWithRetry(
           tx -> {
             tx.appointments().upsertPerson(KENT, new PersonRow(person, "Somebody"));
-            return tx.leases().tryLease(name, name, Duration.ofSeconds(1));
+            return tx.repository(LeaseRepository.class).tryLease(name, name, Duration.ofSeconds(1));
           });
     }
     return written;

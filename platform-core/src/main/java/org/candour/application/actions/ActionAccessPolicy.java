@@ -12,6 +12,7 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.actions.ActionAccessScope;
 import org.candour.application.store.actions.ActionFilter;
 import org.candour.application.store.actions.ActionItem;
+import org.candour.application.store.actions.ActionRepository;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.access.CaseVisibilityFilter;
@@ -60,7 +61,10 @@ public record ActionAccessPolicy(RequestContext request) {
   /** The same across all cases. The projection finds the candidates; each case's view decides. */
   public List<ActionItem> list(ActionFilter filter) {
     List<ActionItem> candidates =
-        request.tx().actions().list(request.partnership(), scope(), filter);
+        request
+            .tx()
+            .repository(ActionRepository.class)
+            .list(request.partnership(), scope(), filter);
     if (request.caller().runs()) {
       return candidates;
     }

@@ -19,8 +19,9 @@ import org.candour.application.people.InvitationAcceptance;
 import org.candour.application.request.Clocks;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredPartnership;
-import org.candour.application.store.opening.ClosingRow;
-import org.candour.application.store.opening.InvitationRow;
+import org.candour.application.store.admin.ClosingRow;
+import org.candour.application.store.admin.InvitationRow;
+import org.candour.application.store.admin.ProvisioningRepository;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -203,7 +204,8 @@ public class InvitationLinkService {
 
   private boolean isPersonLink(PartnershipId partnership, Secret secret) {
     return store
-        .inTransactionWithRetry(tx -> tx.provisioning().link(partnership, secret.hash()))
+        .inTransactionWithRetry(
+            tx -> tx.repository(ProvisioningRepository.class).link(partnership, secret.hash()))
         .isPresent();
   }
 
@@ -221,8 +223,12 @@ public class InvitationLinkService {
 
   private static Optional<InvitationDetails> find(
       Store.Tx tx, PartnershipId partnership, Secret secret, Instant now) {
-    boolean closed = tx.provisioning().closing(partnership).filter(ClosingRow::closed).isPresent();
-    return tx.provisioning()
+    boolean closed =
+        tx.repository(ProvisioningRepository.class)
+            .closing(partnership)
+            .filter(ClosingRow::closed)
+            .isPresent();
+    return tx.repository(ProvisioningRepository.class)
         .invitation(partnership)
         .filter(link -> link.secret().equals(secret.hash()) && !closed)
         .map(link -> toDetails(tx.partnerships().find(partnership), link, now));
@@ -276,7 +282,8 @@ public class InvitationLinkService {
     Instant now = Clocks.now(clock);
     Secret linkSecret = Secret.of(secret).orElseThrow();
     Optional<InvitationRow> link =
-        store.inTransactionWithRetry(tx -> tx.provisioning().invitation(tenant));
+        store.inTransactionWithRetry(
+            tx -> tx.repository(ProvisioningRepository.class).invitation(tenant));
     if (link.filter(invitationRow -> appoint(tenant, person, invitationRow, linkSecret, now))
         .isEmpty()) {
       return InvitationDetails.unusable(Standing.USED);
@@ -329,7 +336,9 @@ public class InvitationLinkService {
       return first.appoint(
           partnership,
           List.of(new InitialAppointmentService.First(link.name(), holds)),
-          tx -> tx.provisioning().acceptInvitation(partnership, linkSecret.hash(), now));
+          tx ->
+              tx.repository(ProvisioningRepository.class)
+                  .acceptInvitation(partnership, linkSecret.hash(), now));
     } catch (IllegalStateException taken) {
       return false;
     }

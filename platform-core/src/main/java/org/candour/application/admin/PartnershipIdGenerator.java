@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

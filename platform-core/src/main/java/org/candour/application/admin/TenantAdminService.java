@@ -19,9 +19,11 @@ import org.candour.application.request.PolicyTextService;
 import org.candour.application.request.TemplateParameters;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredPartnership;
-import org.candour.application.store.opening.ClosingRow;
-import org.candour.application.store.opening.InvitationRow;
-import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.admin.ClosingRow;
+import org.candour.application.store.admin.InvitationRow;
+import org.candour.application.store.admin.ProvisioningRepository;
+import org.candour.application.store.admin.SandboxId;
+import org.candour.application.store.policy.DraftRepository;
 import org.candour.domain.body.Post;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
@@ -70,11 +72,11 @@ public record TenantAdminService(
         storedPartnership.id(),
         storedPartnership.name(),
         storedPartnership.openedAt(),
-        tx.provisioning()
+        tx.repository(ProvisioningRepository.class)
             .closing(storedPartnership.id())
             .filter(ClosingRow::closed)
             .map(ClosingRow::at),
-        tx.provisioning()
+        tx.repository(ProvisioningRepository.class)
             .invitation(storedPartnership.id())
             .map(link -> new TenantSummary.Link(link.until(), link.taken())));
   }
@@ -120,12 +122,12 @@ public record TenantAdminService(
     ByteString text = texts.begun(wanted.template(), templateParameters);
     Framework framework = texts.framework(text);
     TenantProvisioner.open(tx, partnership, framework, text, now);
-    tx.drafts()
+    tx.repository(DraftRepository.class)
         .saveExamples(
             partnership,
             framework.version(),
             texts.examplesFromTemplate(wanted.template(), templateParameters));
-    tx.provisioning().saveTemplate(partnership, wanted.template());
+    tx.repository(ProvisioningRepository.class).saveTemplate(partnership, wanted.template());
     return issueLink(tx, partnership, wanted.first(), now);
   }
 
@@ -133,7 +135,7 @@ public record TenantAdminService(
       Store.Tx tx, PartnershipId partnership, FirstAdministrator first, Instant now) {
     Secret secret = Secret.generate();
     Instant until = now.plus(LINK);
-    tx.provisioning()
+    tx.repository(ProvisioningRepository.class)
         .invite(
             partnership,
             new InvitationRow(
@@ -155,7 +157,7 @@ public record TenantAdminService(
     Instant now = Clocks.now(clock);
     return store.inTransactionWithRetry(
         tx ->
-            tx.provisioning()
+            tx.repository(ProvisioningRepository.class)
                 .invitation(partnership)
                 .filter(before -> before.taken().isEmpty())
                 .<Outcome<IssuedInvitationLink>>map(
@@ -179,10 +181,14 @@ public record TenantAdminService(
           if (tx.partnerships().find(partnership).isEmpty()) {
             return new Outcome.NotFound<Boolean>("partnership");
           }
-          int before = tx.provisioning().closing(partnership).map(ClosingRow::number).orElse(0);
+          int before =
+              tx.repository(ProvisioningRepository.class)
+                  .closing(partnership)
+                  .map(ClosingRow::number)
+                  .orElse(0);
           boolean changes = closed != (before % 2 == 1);
           if (changes) {
-            tx.provisioning()
+            tx.repository(ProvisioningRepository.class)
                 .recordClosing(
                     partnership, new ClosingRow(before + 1, closed, Clocks.now(clock), operator));
           }

@@ -54,11 +54,11 @@ record CaseExportBuilder(
 
   byte[] zip(SigningKey key) {
     SignedTreeHead head =
-        tx.treeHeads()
+        tx.repository(TreeHeadRepository.class)
             .newest(p)
             .orElseThrow(() -> new IllegalStateException("no head of " + p + " is signed yet"));
     PartnershipMerkleTree tree = new PartnershipMerkleTree();
-    tx.treeHeads().leaves(p).forEach(tree::put);
+    tx.repository(TreeHeadRepository.class).leaves(p).forEach(tree::put);
     List<JournalEntry> shown = new ExportEntrySelector(view, decision).entries();
     // a partly withheld entry is exported as a hash only, because its bytes contain the answers
     Set<Long> places =
@@ -82,7 +82,7 @@ record CaseExportBuilder(
     addVersionTexts(stored, places, export, leaves);
     return export
         .addJournals(entries, values(places))
-        .addSignedHead(head, placed(tree, leaves), tx.treeHeads().keys(p))
+        .addSignedHead(head, placed(tree, leaves), tx.repository(TreeHeadRepository.class).keys(p))
         .put("READ-ME.txt", ExportReadMe.text(view.reference(), decision.isPresent()))
         .put("summary.txt", new ExportSummary(view, shown, decision, facts(shown), now).text())
         .zip(key);

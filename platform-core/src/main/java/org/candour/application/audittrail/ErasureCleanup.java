@@ -11,7 +11,9 @@ import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.store.Ids;
 import org.candour.application.store.StoredValue;
-import org.candour.application.store.opening.SandboxRow;
+import org.candour.application.store.admin.SandboxRepository;
+import org.candour.application.store.admin.SandboxRow;
+import org.candour.application.store.erasure.ErasureRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
@@ -35,7 +37,7 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   public void run(PartnershipId partnership) {
     if (queries
         .store()
-        .inTransactionWithRetry(tx -> tx.sandboxes().find(partnership))
+        .inTransactionWithRetry(tx -> tx.repository(SandboxRepository.class).find(partnership))
         .filter(SandboxRow::closed)
         .isPresent()) {
       eraseSandbox(partnership);
@@ -49,7 +51,8 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
     for (String subject :
         queries
             .store()
-            .inTransactionWithRetry(tx -> tx.erasures().subjectsWithPersonalValues(sandbox))) {
+            .inTransactionWithRetry(
+                tx -> tx.repository(ErasureRepository.class).subjectsWithPersonalValues(sandbox))) {
       runner.found(
           sandbox,
           (data, tx, now) -> {
@@ -64,7 +67,7 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
         .store()
         .inTransactionWithRetry(
             tx -> {
-              tx.erasures().deleteWorkingData(sandbox);
+              tx.repository(ErasureRepository.class).deleteWorkingData(sandbox);
               return true;
             });
   }

@@ -7,10 +7,11 @@ import java.util.Optional;
 import org.candour.application.journal.RefusalEntry;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.RequestContext;
+import org.candour.application.store.JournalRepository;
 import org.candour.application.store.MeetingRow;
 import org.candour.application.store.PageOfCases;
 import org.candour.application.store.RefusalRow;
-import org.candour.application.store.Store;
+import org.candour.application.store.RequestRepository;
 import org.candour.application.store.StoredEntry;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Rule;
@@ -27,8 +28,8 @@ record RefusalLogQuery(RequestContext request) {
   /** Returns page {@code number} (from 1), newest first. */
   ListRows.Page<RefusedCommandView> page(int number) {
     PartnershipId partnership = request.partnership();
-    Store.Journals journals = request.tx().journals();
-    Store.Requests unchained = request.tx().requests();
+    JournalRepository journals = request.tx().journals();
+    RequestRepository unchained = request.tx().requests();
     int size = PageOfCases.SIZE;
     long newer = (number - 1L) * size;
     long chained =

@@ -11,12 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.candour.application.auth.SessionRepository;
 import org.candour.application.mail.MailFailure;
+import org.candour.application.mail.OutboxRepository;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.Store;
-import org.candour.application.store.opening.RestoreRepository.Restore;
+import org.candour.application.store.admin.RestoreRepository;
+import org.candour.application.store.admin.RestoreRepository.Restore;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ExternalHeadStore;
@@ -67,7 +70,7 @@ public class RestoreRecovery {
   }
 
   private Optional<Restore> waiting() {
-    return store.inIdempotentTransaction(tx -> tx.restores().pending());
+    return store.inIdempotentTransaction(tx -> tx.repository(RestoreRepository.class).pending());
   }
 
   /**
@@ -101,8 +104,8 @@ public class RestoreRecovery {
     store.inTransactionWithRetry(
         tx -> {
           // invalidate the sessions restored from the backup
-          tx.sessions().deleteStartedBefore(Clocks.now(clock));
-          tx.restores().markProcessed(Clocks.now(clock));
+          tx.repository(SessionRepository.class).deleteStartedBefore(Clocks.now(clock));
+          tx.repository(RestoreRepository.class).markProcessed(Clocks.now(clock));
           return true;
         });
     folder.markStarted(restore.id());
@@ -124,7 +127,7 @@ public class RestoreRecovery {
         partnership,
         (data, tx, now) -> {
           new RestoreEntryWriter(partnership, tx, data, now).recordRestore(restored, lost);
-          tx.outbox().hold(partnership, MailFailure.RESTORED.code(), now);
+          tx.repository(OutboxRepository.class).hold(partnership, MailFailure.RESTORED.code(), now);
           tx.changes().restart(partnership, restore.id());
           return true;
         });

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.candour.application.request.Clocks;
+import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredFramework;
@@ -91,7 +92,9 @@ public class TreeHeadSigner {
   public Set<VerificationKey> keys() {
     Set<VerificationKey> keys = new LinkedHashSet<>();
     for (PartnershipId partnership : partnerships()) {
-      keys.addAll(store.inTransactionWithRetry(tx -> tx.treeHeads().keys(partnership)));
+      keys.addAll(
+          store.inTransactionWithRetry(
+              tx -> tx.repository(TreeHeadRepository.class).keys(partnership)));
     }
     keys.remove(key.publicKey());
     keys.add(key.publicKey());
@@ -101,7 +104,7 @@ public class TreeHeadSigner {
   /** Returns the next batch of a partnership's heads after the given counter, in order. */
   public List<SignedTreeHead> after(PartnershipId partnership, long counter) {
     return store.inTransactionWithRetry(
-        tx -> tx.treeHeads().after(partnership, counter, MAX_HEADS));
+        tx -> tx.repository(TreeHeadRepository.class).after(partnership, counter, MAX_HEADS));
   }
 
   SigningKey key() {
@@ -131,7 +134,8 @@ public class TreeHeadSigner {
 
   private void syncExternalCopy(PartnershipId partnership, OptionalLong kept) throws IOException {
     List<VerificationKey> all =
-        store.inTransactionWithRetry(tx -> tx.treeHeads().keys(partnership));
+        store.inTransactionWithRetry(
+            tx -> tx.repository(TreeHeadRepository.class).keys(partnership));
     if (!all.isEmpty()) {
       folder.synchronise(
           partnership.value(), key.publicKey(), all, new Following(partnership, kept));
@@ -166,7 +170,8 @@ public class TreeHeadSigner {
     ExternalHeadStore outside = folder.readExternalHeads(partnership.value());
     long newest =
         store
-            .inTransactionWithRetry(tx -> tx.treeHeads().newest(partnership))
+            .inTransactionWithRetry(
+                tx -> tx.repository(TreeHeadRepository.class).newest(partnership))
             .map(signedTreeHead -> signedTreeHead.head().counter())
             .orElse(0L);
     long kept = Math.min(outside.lastCounter(), newest);
@@ -194,7 +199,9 @@ public class TreeHeadSigner {
 
   private Optional<SignedTreeHead> signed(PartnershipId partnership) {
     return store.inTransactionWithRetry(
-        tx -> new Signing(partnership, tx.treeHeads(), tx.partnerships()).sign());
+        tx ->
+            new Signing(partnership, tx.repository(TreeHeadRepository.class), tx.partnerships())
+                .sign());
   }
 
   /** Thrown when the audit trail fails an integrity check and must not be signed. */
@@ -209,12 +216,13 @@ public class TreeHeadSigner {
   /** Signs one head within a transaction. */
   private final class Signing {
     private final PartnershipId p;
-    private final Store.Heads heads;
-    private final Store.Partnerships partnerships;
+    private final TreeHeadRepository heads;
+    private final PartnershipRepository partnerships;
     private final Map<String, MerkleLeaf> before = new HashMap<>();
     private final List<MerkleLeaf> newLeaves = new ArrayList<>();
 
-    Signing(PartnershipId partnership, Store.Heads heads, Store.Partnerships partnerships) {
+    Signing(
+        PartnershipId partnership, TreeHeadRepository heads, PartnershipRepository partnerships) {
       this.p = partnership;
       this.heads = heads;
       this.partnerships = partnerships;
@@ -283,7 +291,7 @@ public class TreeHeadSigner {
 
     private void journals() {
       Map<String, Optional<MerkleLeaf>> changed = new LinkedHashMap<>();
-      for (Store.Heads.End end : heads.ends(p)) {
+      for (TreeHeadRepository.End end : heads.ends(p)) {
         MerkleLeaf signed = before.remove(MerkleLeaf.Kind.JOURNAL.code() + " " + end.subject());
         boolean same =
             signed != null && signed.place() == end.place() && signed.hash().equals(end.hash());
@@ -301,7 +309,7 @@ public class TreeHeadSigner {
       for (int from = 0; from < subjects.size(); from += JOURNAL_BATCH_SIZE) {
         List<String> batch =
             subjects.subList(from, Math.min(subjects.size(), from + JOURNAL_BATCH_SIZE));
-        Map<String, List<Store.Heads.Link>> links = heads.links(p, batch);
+        Map<String, List<TreeHeadRepository.Link>> links = heads.links(p, batch);
         exportErasures(batch);
         for (String subject : batch) {
           newLeaves.add(
@@ -334,11 +342,11 @@ public class TreeHeadSigner {
      * signed.
      */
     private static MerkleLeaf extendedLeaf(
-        String subject, List<Store.Heads.Link> links, Optional<MerkleLeaf> signed) {
+        String subject, List<TreeHeadRepository.Link> links, Optional<MerkleLeaf> signed) {
       MerkleFrontier tree = new MerkleFrontier();
       ByteString previous = TreeHead.start();
       boolean held = signed.isEmpty();
-      for (Store.Heads.Link link : links) {
+      for (TreeHeadRepository.Link link : links) {
         if (link.place() != tree.size() + 1 || !link.previous().equals(previous)) {
           throw new IntegrityException(
               "the journal " + subject + " breaks off at entry " + link.place());

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.crypto.AesGcmCipher;
 import org.candour.application.crypto.Secret;
-import org.candour.application.store.SavedFormRow;
 import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -117,7 +116,7 @@ public class SavedFormService {
           if (tx.appointments().of(partnership, person).isEmpty()) {
             return Optional.empty();
           }
-          Store.KeptForms kept = tx.savedForms();
+          SavedFormRepository kept = tx.repository(SavedFormRepository.class);
           kept.dropExpired(partnership, now);
           List<SavedFormRow> before =
               kept.of(partnership, person, now).stream()
@@ -171,12 +170,14 @@ public class SavedFormService {
     store.inTransactionWithRetry(
         tx -> {
           if (Purpose.of(id) == Purpose.GIVEN_BACK) {
-            tx.savedForms().of(partnership, person, now()).stream()
+            tx.repository(SavedFormRepository.class).of(partnership, person, now()).stream()
                 .map(SavedFormRow::id)
                 .filter(other -> Purpose.of(other) == Purpose.GIVEN_BACK)
-                .forEach(other -> tx.savedForms().drop(partnership, person, other));
+                .forEach(
+                    other ->
+                        tx.repository(SavedFormRepository.class).drop(partnership, person, other));
           }
-          return tx.savedForms().drop(partnership, person, id);
+          return tx.repository(SavedFormRepository.class).drop(partnership, person, id);
         });
   }
 
@@ -191,7 +192,7 @@ public class SavedFormService {
       PersonId person,
       Secret browser,
       Predicate<String> ids) {
-    return tx.savedForms().of(partnership, person, now()).stream()
+    return tx.repository(SavedFormRepository.class).of(partnership, person, now()).stream()
         .filter(row -> ids.test(row.id()))
         .flatMap(
             row ->

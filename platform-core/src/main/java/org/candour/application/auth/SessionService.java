@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.crypto.AesGcmCipher;
 import org.candour.application.crypto.Secret;
-import org.candour.application.store.SessionRow;
 import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
@@ -71,10 +70,10 @@ public class SessionService {
             ticket.map(ByteString::utf8).map(cipher(secret)::encrypt));
     store.inIdempotentTransaction(
         tx -> {
-          if (tx.sessions().find(row.id()).isEmpty()) {
-            tx.sessions().begin(row);
+          if (tx.repository(SessionRepository.class).find(row.id()).isEmpty()) {
+            tx.repository(SessionRepository.class).begin(row);
           }
-          return tx.sessions()
+          return tx.repository(SessionRepository.class)
               .deleteStartedBefore(now.minus(limits.longest()).minus(ENDED_SESSION_RETENTION));
         });
     return secret;
@@ -85,7 +84,7 @@ public class SessionService {
     Instant now = now();
     return store.inIdempotentTransaction(
         tx -> {
-          Optional<SessionRow> row = tx.sessions().find(secret.hash());
+          Optional<SessionRow> row = tx.repository(SessionRepository.class).find(secret.hash());
           boolean write =
               row.filter(r -> SessionState.of(r, limits, now).signedIn())
                   .filter(
@@ -94,7 +93,7 @@ public class SessionService {
                               r.seenAt().plus(limits.idle().dividedBy(UPDATES_PER_IDLE_PERIOD))))
                   .isPresent();
           if (write) {
-            tx.sessions().touch(secret.hash(), now);
+            tx.repository(SessionRepository.class).touch(secret.hash(), now);
           }
           return row.map(r -> SessionState.of(write ? withLastSeen(r, now) : r, limits, now));
         });
@@ -104,13 +103,16 @@ public class SessionService {
   public Optional<SessionState> peek(Secret secret) {
     Instant now = now();
     return store.inIdempotentTransaction(
-        tx -> tx.sessions().find(secret.hash()).map(r -> SessionState.of(r, limits, now)));
+        tx ->
+            tx.repository(SessionRepository.class)
+                .find(secret.hash())
+                .map(r -> SessionState.of(r, limits, now)));
   }
 
   /** The ticket that the session began with; empty in the demo and after signing out. */
   public Optional<String> ticket(Secret secret) {
     return store
-        .inIdempotentTransaction(tx -> tx.sessions().find(secret.hash()))
+        .inIdempotentTransaction(tx -> tx.repository(SessionRepository.class).find(secret.hash()))
         .flatMap(SessionRow::ticket)
         .flatMap(cipher(secret)::decrypt)
         .map(ByteString::utf8);
@@ -122,8 +124,8 @@ public class SessionService {
     return store
         .inTransactionWithRetry(
             tx -> {
-              Optional<SessionRow> row = tx.sessions().find(secret.hash());
-              return tx.sessions().end(secret.hash(), now)
+              Optional<SessionRow> row = tx.repository(SessionRepository.class).find(secret.hash());
+              return tx.repository(SessionRepository.class).end(secret.hash(), now)
                   ? row.flatMap(SessionRow::ticket)
                   : Optional.<ByteString>empty();
             })
@@ -161,14 +163,14 @@ public class SessionService {
                 activeRows(tx, here, now).stream()
                     .filter(row -> !row.id().equals(here.hash()))
                     .filter(row -> handle.map(handle(row)::equals).orElse(true))
-                    .filter(row -> tx.sessions().end(row.id(), now))
+                    .filter(row -> tx.repository(SessionRepository.class).end(row.id(), now))
                     .count());
   }
 
   private List<SessionRow> activeRows(Store.Tx tx, Secret here, Instant now) {
-    return tx.sessions().find(here.hash()).stream()
+    return tx.repository(SessionRepository.class).find(here.hash()).stream()
         .filter(row -> SessionState.of(row, limits, now).signedIn())
-        .flatMap(row -> tx.sessions().findActive(row.person()).stream())
+        .flatMap(row -> tx.repository(SessionRepository.class).findActive(row.person()).stream())
         .filter(row -> SessionState.of(row, limits, now).signedIn())
         .toList();
   }

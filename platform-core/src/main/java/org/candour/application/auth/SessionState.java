@@ -1,7 +1,6 @@
 package org.candour.application.auth;
 
 import java.time.Instant;
-import org.candour.application.store.SessionRow;
 import org.candour.domain.tenancy.PersonId;
 
 /**

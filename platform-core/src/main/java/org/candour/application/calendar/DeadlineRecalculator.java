@@ -12,6 +12,7 @@ import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseRow;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredPartnership;
 import org.candour.domain.tenancy.PartnershipId;
@@ -58,14 +59,15 @@ public class DeadlineRecalculator {
   public List<PartnershipId> acquirePartnerships(String holder, Duration length) {
     return store.inTransactionWithRetry(
         tx ->
-            tx.leases().tryLease(LEASE, holder, length)
+            tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length)
                 ? tx.partnerships().all().stream().map(StoredPartnership::id).toList()
                 : List.of());
   }
 
   /** Renews the lease. Returns false if another node now holds it. */
   public boolean renewLease(String holder, Duration length) {
-    return store.inTransactionWithRetry(tx -> tx.leases().tryLease(LEASE, holder, length));
+    return store.inTransactionWithRetry(
+        tx -> tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length));
   }
 
   /**

@@ -6,6 +6,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.casemigration.CaseMigrationRepository.MigrationCaseRow;
+import org.candour.application.casemigration.CaseMigrationRepository.MigrationRow;
+import org.candour.application.casemigration.CaseMigrationRepository.State;
+import org.candour.application.casemigration.DryRunRepository.TrialRow;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.CaseMigrationCommand;
 import org.candour.application.command.CommandOptions;
@@ -17,10 +21,6 @@ import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
-import org.candour.application.store.moves.CaseMigrationRepository.MigrationCaseRow;
-import org.candour.application.store.moves.CaseMigrationRepository.MigrationRow;
-import org.candour.application.store.moves.CaseMigrationRepository.State;
-import org.candour.application.store.moves.DryRunRepository.TrialRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -70,7 +70,7 @@ public record CaseMigrationService(
             Ids.next(request.now()), command.version(), request.person(), request.now());
     request
         .tx()
-        .caseMigrations()
+        .repository(CaseMigrationRepository.class)
         .begin(request.partnership(), move, chosen.keySet().stream().sorted().toList());
     return new CommandRunner.Written<>(view(request, move), move.id());
   }
@@ -90,7 +90,11 @@ public record CaseMigrationService(
               .withRemedy(
                   "Cases go by the version in force: move them on the day it takes effect."));
     }
-    if (request.tx().caseMigrations().oldestPending(request.partnership()).isPresent()) {
+    if (request
+        .tx()
+        .repository(CaseMigrationRepository.class)
+        .oldestPending(request.partnership())
+        .isPresent()) {
       throw refused(
           Reason.integrity("version", "Other cases are being moved just now.")
               .withRemedy("Wait until that has ended, or stop it."));
@@ -103,7 +107,7 @@ public record CaseMigrationService(
     TrialFindings found =
         request
             .tx()
-            .trials()
+            .repository(DryRunRepository.class)
             .find(request.partnership(), DryRunService.version(command.version()))
             .filter(trial -> trial.state() == TrialRow.State.DONE)
             .filter(trial -> matchesPublishedText(request, command.version(), trial))
@@ -113,7 +117,7 @@ public record CaseMigrationService(
                         .without(
                             request
                                 .tx()
-                                .caseMigrations()
+                                .repository(CaseMigrationRepository.class)
                                 .moved(request.partnership(), command.version())))
             .orElseThrow(
                 () ->
@@ -176,7 +180,7 @@ public record CaseMigrationService(
                         requestContext ->
                             requestContext
                                 .tx()
-                                .caseMigrations()
+                                .repository(CaseMigrationRepository.class)
                                 .newest(requestContext.partnership(), version))
                     .map(move -> view(request, move)))
         .flatMap(view -> view);
@@ -184,7 +188,8 @@ public record CaseMigrationService(
 
   private static CaseMigrationView view(RequestContext request, MigrationRow move) {
     PartnershipId partnership = request.partnership();
-    Map<State, Long> counts = request.tx().caseMigrations().count(partnership, move.id());
+    Map<State, Long> counts =
+        request.tx().repository(CaseMigrationRepository.class).count(partnership, move.id());
     Predicate<String> opens = AccessibleCaseFilter.of(request);
     return new CaseMigrationView(
         move.framework(),
@@ -196,7 +201,7 @@ public record CaseMigrationService(
         counts.getOrDefault(State.REFUSED, 0L),
         request
             .tx()
-            .caseMigrations()
+            .repository(CaseMigrationRepository.class)
             .cases(partnership, move.id(), State.REFUSED, MAX_LISTED)
             .stream()
             .filter(row -> opens.test(row.caseId()))
@@ -216,11 +221,14 @@ public record CaseMigrationService(
                 request.caller().runs()
                     && request
                         .tx()
-                        .caseMigrations()
+                        .repository(CaseMigrationRepository.class)
                         .newest(who.partnership(), version)
                         .map(
                             move ->
-                                request.tx().caseMigrations().stop(who.partnership(), move.id())
+                                request
+                                        .tx()
+                                        .repository(CaseMigrationRepository.class)
+                                        .stop(who.partnership(), move.id())
                                     > 0)
                         .orElse(false))
         .orElse(false);
@@ -236,13 +244,13 @@ public record CaseMigrationService(
             .store()
             .inTransactionWithRetry(
                 tx ->
-                    tx.caseMigrations()
+                    tx.repository(CaseMigrationRepository.class)
                         .oldestPending(partnership)
                         .map(
                             move ->
                                 new Waiting(
                                     move,
-                                    tx.caseMigrations()
+                                    tx.repository(CaseMigrationRepository.class)
                                         .cases(partnership, move.id(), State.WAITING, most))));
     waiting.ifPresent(
         batch -> batch.cases().forEach(row -> migrate(partnership, batch.move(), row)));
@@ -265,7 +273,7 @@ public record CaseMigrationService(
           .store()
           .inTransactionWithRetry(
               tx ->
-                  tx.caseMigrations()
+                  tx.repository(CaseMigrationRepository.class)
                       .recordResult(partnership, move.id(), row.caseId(), State.REFUSED, why));
     }
   }
@@ -274,7 +282,7 @@ public record CaseMigrationService(
       CommandContext change, MigrationRow move, MigrationCaseRow row) {
     if (!change
         .tx()
-        .caseMigrations()
+        .repository(CaseMigrationRepository.class)
         .recordResult(change.partnership(), move.id(), row.caseId(), State.MOVED, "")) {
       throw new RollbackException(new Outcome.NotFound<>("move"));
     }

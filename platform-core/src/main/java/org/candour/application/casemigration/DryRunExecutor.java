@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.casemigration.DryRunRepository.TrialRow;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.PolicyTextService;
@@ -12,7 +13,6 @@ import org.candour.application.request.StoredCase;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredFramework;
-import org.candour.application.store.moves.DryRunRepository.TrialRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.WorkingCalendar;
@@ -28,10 +28,12 @@ public record DryRunExecutor(
   public boolean runNextBatch(PartnershipId partnership, int most) {
     return store.inTransactionWithRetry(
         tx -> {
-          Optional<TrialRow> trial = tx.trials().running(partnership).stream().findFirst();
+          Optional<TrialRow> trial =
+              tx.repository(DryRunRepository.class).running(partnership).stream().findFirst();
           trial.ifPresent(
               row ->
-                  tx.trials().saveProgress(partnership, advanceOrStop(partnership, tx, row, most)));
+                  tx.repository(DryRunRepository.class)
+                      .saveProgress(partnership, advanceOrStop(partnership, tx, row, most)));
           return trial.isPresent();
         });
   }

@@ -2,12 +2,12 @@ package org.candour.application.casemigration;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.casemigration.DryRunRepository.TrialRow;
 import org.candour.application.command.TenantUser;
 import org.candour.application.policy.PolicyApprovers;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.StoredFramework;
-import org.candour.application.store.moves.DryRunRepository.TrialRow;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
 
@@ -96,7 +96,7 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger errands) 
             text.sha256(),
             text,
             TrialFindings.empty().serialise());
-    request.tx().trials().begin(request.partnership(), row);
+    request.tx().repository(DryRunRepository.class).begin(request.partnership(), row);
     return new DryRunViewBuilder(request, id -> true, false).of(row);
   }
 
@@ -128,7 +128,10 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger errands) 
                 asked || requestContext.caller().runs() || requestContext.caller().scrutinises())
         .flatMap(
             requestContext ->
-                requestContext.tx().trials().find(requestContext.partnership(), tried))
+                requestContext
+                    .tx()
+                    .repository(DryRunRepository.class)
+                    .find(requestContext.partnership(), tried))
         .map(
             row -> new DryRunViewBuilder(request, AccessibleCaseFilter.of(request), asked).of(row));
   }
@@ -139,7 +142,11 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger errands) 
         .read(
             who,
             request ->
-                mayRun(request, tried) && request.tx().trials().stop(who.partnership(), tried))
+                mayRun(request, tried)
+                    && request
+                        .tx()
+                        .repository(DryRunRepository.class)
+                        .stop(who.partnership(), tried))
         .orElse(false);
   }
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.store.moves.DryRunRepository.TrialRow;
+import org.candour.application.casemigration.DryRunRepository.TrialRow;
 import org.candour.engine.dryrun.CaseDifference;
 import org.candour.proof.ByteString;
 

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.casemigration.DryRunRepository.TrialRow;
 import org.candour.application.request.RequestContext;
-import org.candour.application.store.moves.DryRunRepository.TrialRow;
 
 /**
  * Builds a user's view of a dry run, limited to the cases they can access.
@@ -61,7 +61,12 @@ record DryRunViewBuilder(RequestContext request, Predicate<String> opens, boolea
   /** Returns the cases already migrated to the version under test, including since the run. */
   private Set<String> moved(TrialRow row) {
     return DryRunService.number(row.tried())
-        .map(version -> request.tx().caseMigrations().moved(request.partnership(), version))
+        .map(
+            version ->
+                request
+                    .tx()
+                    .repository(CaseMigrationRepository.class)
+                    .moved(request.partnership(), version))
         .orElse(Set.of());
   }
 

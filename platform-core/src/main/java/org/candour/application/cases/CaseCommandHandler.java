@@ -28,6 +28,7 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
 import org.candour.application.store.StoredEntry;
 import org.candour.application.store.UnconfirmedAttendanceRow;
+import org.candour.application.store.actions.ActionRepository;
 import org.candour.application.webhooks.WebhookEnqueuer;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
@@ -132,7 +133,7 @@ public record CaseCommandHandler(CommandContext change) {
     if (entries.stream().anyMatch(ActionEventMapper::affectsActions)) {
       change
           .tx()
-          .actions()
+          .repository(ActionRepository.class)
           .replace(
               change.partnership(), row.id(), ActionEventMapper.rows(row.id(), derived.after()));
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.candour.application.journal.DraftRedaction;
 import org.candour.application.request.RequestContext;
-import org.candour.application.store.ErasureRepository;
+import org.candour.application.store.erasure.ErasureRepository;
 import org.candour.domain.journal.JournalEntry;
 
 /**
@@ -40,7 +40,7 @@ public record ErasureImpact(
 
   private static ErasureImpact of(
       RequestContext request, String subject, Function<DraftRedaction.Kind, Drafts> count) {
-    ErasureRepository repository = request.tx().erasures();
+    ErasureRepository repository = request.tx().repository(ErasureRepository.class);
     return new ErasureImpact(
         count.apply(DraftRedaction.Kind.DRAFT_RETURN),
         count.apply(DraftRedaction.Kind.PRIVATE_NOTE),

@@ -19,6 +19,8 @@ import org.candour.application.journal.Redactor;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.Ids;
+import org.candour.application.store.erasure.ErasureRepository;
+import org.candour.application.store.minutes.DraftMinutesRepository;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.application.store.returns.DraftReturnRepository;
@@ -86,7 +88,11 @@ record InventoryBuilder(RequestContext request) {
       }
     }
     String caseId = opened.row().id();
-    for (ReturnKey draft : request.tx().erasures().draftReturns(request.partnership(), caseId)) {
+    for (ReturnKey draft :
+        request
+            .tx()
+            .repository(ErasureRepository.class)
+            .draftReturns(request.partnership(), caseId)) {
       draftReturn(draft, opened).ifPresent(targets::add);
     }
     privateNotes(caseId).ifPresent(targets::add);
@@ -97,7 +103,7 @@ record InventoryBuilder(RequestContext request) {
   private Optional<Inventory.Target> draftReturn(
       ReturnKey draft, RequestContext.OpenedCase opened) {
     ByteString erased = ByteString.of(JournalFormat.writeValue(new Value.Text(Redactor.MARKER)));
-    DraftReturnRepository returns = request.tx().draftReturns();
+    DraftReturnRepository returns = request.tx().repository(DraftReturnRepository.class);
     boolean hasAnswers =
         returns.of(request.partnership(), draft).stream()
             .anyMatch(row -> !row.content().equals(erased));
@@ -137,7 +143,11 @@ record InventoryBuilder(RequestContext request) {
 
   private Optional<Inventory.Target> privateNotes(String caseId) {
     List<OwnNoteRow> notes =
-        request.tx().erasures().privateNotes(request.partnership(), caseId).stream()
+        request
+            .tx()
+            .repository(ErasureRepository.class)
+            .privateNotes(request.partnership(), caseId)
+            .stream()
             .filter(note -> !note.content().equals(MARKER))
             .toList();
     StoredData.Item item =
@@ -176,7 +186,11 @@ record InventoryBuilder(RequestContext request) {
       targets.addAll(
           values(entry, accessible, field -> meetingLabel(entry.what(), field, caseByItem)));
     }
-    for (MinutesTextRow row : request.tx().minutes().of(request.partnership(), body, meeting)) {
+    for (MinutesTextRow row :
+        request
+            .tx()
+            .repository(DraftMinutesRepository.class)
+            .of(request.partnership(), body, meeting)) {
       Optional<String> caseId = Optional.ofNullable(caseByItem.get(row.part()));
       if (caseId.map(request::hasAccess).orElse(true)
           && row.content().length() > 0

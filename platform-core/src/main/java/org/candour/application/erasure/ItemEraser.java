@@ -16,7 +16,10 @@ import org.candour.application.request.CommandContext;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
+import org.candour.application.store.minutes.DraftMinutesRepository;
+import org.candour.application.store.notes.NoteRepository;
 import org.candour.application.store.returns.DraftAnswerRow;
+import org.candour.application.store.returns.DraftReturnRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
@@ -83,7 +86,7 @@ record ItemEraser(CommandContext change, ErasureScope scope) {
   private void eraseDraft(Inventory.Target target) {
     PartnershipId partnership = change.partnership();
     if (target instanceof Inventory.DraftReturn draft) {
-      change.tx().draftReturns().remove(partnership, draft.draft());
+      change.tx().repository(DraftReturnRepository.class).remove(partnership, draft.draft());
       ByteString notice = ByteString.of(JournalFormat.writeValue(new Value.Text(Redactor.MARKER)));
       draft
           .noticeField()
@@ -91,7 +94,7 @@ record ItemEraser(CommandContext change, ErasureScope scope) {
               field ->
                   change
                       .tx()
-                      .draftReturns()
+                      .repository(DraftReturnRepository.class)
                       .put(
                           partnership,
                           draft.draft(),
@@ -99,11 +102,19 @@ record ItemEraser(CommandContext change, ErasureScope scope) {
     } else if (target instanceof Inventory.PrivateNotes notes) {
       notes
           .notes()
-          .forEach(note -> change.tx().ownNotes().put(partnership, note.withContent(MARKER)));
+          .forEach(
+              note ->
+                  change
+                      .tx()
+                      .repository(NoteRepository.class)
+                      .put(partnership, note.withContent(MARKER)));
     } else if (target instanceof Inventory.DraftMinutes minutes) {
       refuseIfOnHold(minutes);
       DraftRedaction.requireWritten(
-          change.tx().minutes().put(partnership, minutes.row().revised(MARKER)));
+          change
+              .tx()
+              .repository(DraftMinutesRepository.class)
+              .put(partnership, minutes.row().revised(MARKER)));
     }
   }
 

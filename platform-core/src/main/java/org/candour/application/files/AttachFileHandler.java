@@ -15,6 +15,7 @@ import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
+import org.candour.application.store.files.FileRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.FileEvent.FileAttached;
@@ -122,7 +123,10 @@ record AttachFileHandler(
               .entries();
       place = all.get(all.size() - 1).place();
     }
-    if (!change.tx().files().attach(change.partnership(), taken.id(), subject, place)) {
+    if (!change
+        .tx()
+        .repository(FileRepository.class)
+        .attach(change.partnership(), taken.id(), subject, place)) {
       throw new IllegalStateException("a file that was taken in is not there");
     }
     return place;

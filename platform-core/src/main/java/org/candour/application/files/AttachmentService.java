@@ -27,6 +27,7 @@ import org.candour.application.store.Ids;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.Store;
 import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
@@ -102,7 +103,8 @@ public class AttachmentService {
    */
   private void removeUnlessAttached(TenantUser who, String id) {
     store
-        .inTransactionWithRetry(tx -> tx.files().find(who.partnership(), id))
+        .inTransactionWithRetry(
+            tx -> tx.repository(FileRepository.class).find(who.partnership(), id))
         .filter(row -> row.place().isEmpty())
         .ifPresent(new FileRemover(who.partnership(), store, vault)::remove);
   }
@@ -173,7 +175,7 @@ public class AttachmentService {
   public static List<FileView> files(
       RequestContext request, String subject, List<JournalEntry> journal) {
     Map<String, FileRow> rows =
-        request.tx().files().of(request.partnership(), subject).stream()
+        request.tx().repository(FileRepository.class).of(request.partnership(), subject).stream()
             .collect(Collectors.toMap(FileRow::id, Function.identity()));
     Map<String, String> names = request.data().names();
     return FileView.in(journal, rows, person -> names.getOrDefault(person, person));
@@ -192,7 +194,8 @@ public class AttachmentService {
 
   private Optional<OpenedFile> opened(TenantUser who, AttachmentTarget where, FileView file) {
     Optional<FileRow> row =
-        store.inTransactionWithRetry(tx -> tx.files().find(who.partnership(), file.id()));
+        store.inTransactionWithRetry(
+            tx -> tx.repository(FileRepository.class).find(who.partnership(), file.id()));
     if (where instanceof AttachmentTarget.InCase) {
       queries.ofCase(
           who,

@@ -3,6 +3,7 @@ package org.candour.application.files;
 import java.io.IOException;
 import org.candour.application.store.Store;
 import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
@@ -16,7 +17,7 @@ record DatabaseChunkStore(Store store) implements ChunkStore {
   public void put(PartnershipId partnership, String file, int number, ByteString piece) {
     store.inTransactionWithRetry(
         tx -> {
-          tx.files().put(partnership, file, number, piece);
+          tx.repository(FileRepository.class).put(partnership, file, number, piece);
           return true;
         });
   }
@@ -24,7 +25,8 @@ record DatabaseChunkStore(Store store) implements ChunkStore {
   @Override
   public ByteString get(PartnershipId partnership, String file, int number) throws IOException {
     return store
-        .inIdempotentTransaction(tx -> tx.files().chunk(partnership, file, number))
+        .inIdempotentTransaction(
+            tx -> tx.repository(FileRepository.class).chunk(partnership, file, number))
         .orElseThrow(() -> new IOException("piece " + number + " of a file is not there"));
   }
 

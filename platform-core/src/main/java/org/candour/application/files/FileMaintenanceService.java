@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.request.Clocks;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredPartnership;
 import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
 import org.candour.application.store.files.FileRow.Scan;
 import org.candour.domain.tenancy.PartnershipId;
@@ -52,7 +54,8 @@ public class FileMaintenanceService {
 
   /** Runs once over all partnerships, unless another node holds the lease. */
   public void run(String node, Duration lease) {
-    if (store.inTransactionWithRetry(tx -> tx.leases().tryLease(LEASE, node, lease))) {
+    if (store.inTransactionWithRetry(
+        tx -> tx.repository(LeaseRepository.class).tryLease(LEASE, node, lease))) {
       store.inTransactionWithRetry(tx -> tx.partnerships().all()).stream()
           .map(StoredPartnership::id)
           .forEach(this::run);
@@ -64,12 +67,13 @@ public class FileMaintenanceService {
     store
         .inTransactionWithRetry(
             tx ->
-                tx.files()
+                tx.repository(FileRepository.class)
                     .removable(partnership, Clocks.now(clock).minus(ABANDONED_AFTER), BATCH_SIZE))
         .forEach(removal::remove);
     if (vault.scanner().isPresent()) {
       List<FileRow> waiting =
-          store.inTransactionWithRetry(tx -> tx.files().unscanned(partnership, BATCH_SIZE));
+          store.inTransactionWithRetry(
+              tx -> tx.repository(FileRepository.class).unscanned(partnership, BATCH_SIZE));
       for (FileRow row : waiting) {
         if (!scan(partnership, row, vault.scanner().get())) {
           return; // the scanner is unreachable, so skip the rest
@@ -102,7 +106,8 @@ public class FileMaintenanceService {
       ClamAvClient.ScanResult answer = look.end();
       if (answer.answered()) {
         Scan scan = answer.found().isPresent() ? Scan.HARMFUL : Scan.CLEAN;
-        store.inTransactionWithRetry(tx -> tx.files().recordScan(partnership, row.id(), scan));
+        store.inTransactionWithRetry(
+            tx -> tx.repository(FileRepository.class).recordScan(partnership, row.id(), scan));
       }
       return look.isConnected(); // a file too large for the scanner must not block the others
     } catch (IOException | GeneralSecurityException e) {

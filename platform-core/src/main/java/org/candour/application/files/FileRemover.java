@@ -6,6 +6,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.store.Store;
 import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -28,7 +29,7 @@ record FileRemover(PartnershipId p, Store store, FileStorageConfig vault) {
       for (int number = 0; elsewhere.isPresent() && number < pieces; number++) {
         elsewhere.get().remove(p, id, number);
       }
-      store.inTransactionWithRetry(tx -> tx.files().remove(p, id));
+      store.inTransactionWithRetry(tx -> tx.repository(FileRepository.class).remove(p, id));
     } catch (IOException e) {
       LOG.log(Level.WARNING, "a file could not be removed; it is tried again in an hour", e);
     }

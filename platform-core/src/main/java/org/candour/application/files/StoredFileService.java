@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.candour.application.store.Ids;
 import org.candour.application.store.Store;
 import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
 import org.candour.application.store.files.FileRow.Scan;
 import org.candour.domain.tenancy.PartnershipId;
@@ -35,7 +36,7 @@ public record StoredFileService(Store store, FileStorageConfig vault) {
   public void writeTo(PartnershipId partnership, String id, OutputStream out) throws IOException {
     FileRow row =
         store
-            .inTransactionWithRetry(tx -> tx.files().find(partnership, id))
+            .inTransactionWithRetry(tx -> tx.repository(FileRepository.class).find(partnership, id))
             .filter(fileRow -> fileRow.key().isPresent())
             .orElseThrow(() -> new IOException("a file is gone"));
     try {
@@ -52,7 +53,7 @@ public record StoredFileService(Store store, FileStorageConfig vault) {
     boolean outside = vault.outside().isPresent();
     store.inTransactionWithRetry(
         tx -> {
-          tx.files().begin(partnership, id, outside, now);
+          tx.repository(FileRepository.class).begin(partnership, id, outside, now);
           return true;
         });
     FileCipher seal = FileCipher.withNewKey(id);
@@ -65,7 +66,7 @@ public record StoredFileService(Store store, FileStorageConfig vault) {
       kept =
           store.inTransactionWithRetry(
               tx ->
-                  tx.files()
+                  tx.repository(FileRepository.class)
                       .complete(
                           partnership, id, wrappedKey(seal, partnership), out.put(), Scan.NONE));
       return id;
@@ -87,7 +88,7 @@ public record StoredFileService(Store store, FileStorageConfig vault) {
   /** Deletes a file that is no longer needed. */
   public void remove(PartnershipId partnership, String id) {
     store
-        .inTransactionWithRetry(tx -> tx.files().find(partnership, id))
+        .inTransactionWithRetry(tx -> tx.repository(FileRepository.class).find(partnership, id))
         .ifPresent(new FileRemover(partnership, store, vault)::remove);
   }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.candour.application.store.Ids;
 import org.candour.application.store.Store;
 import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow.Scan;
 import org.candour.document.pdf.PdfLockDetector;
 import org.candour.domain.tenancy.PartnershipId;
@@ -52,7 +53,7 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
     String id = Ids.next(now);
     store.inTransactionWithRetry(
         tx -> {
-          tx.files().begin(p, id, vault.outside().isPresent(), now);
+          tx.repository(FileRepository.class).begin(p, id, vault.outside().isPresent(), now);
           return true;
         });
     boolean kept = false;
@@ -124,7 +125,8 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
       }
       Scan scan = looks.end(name);
       ByteString key = seal.wrappedKey(vault.keys().of(p));
-      store.inTransactionWithRetry(tx -> tx.files().complete(p, id, key, chunkCount.get(), scan));
+      store.inTransactionWithRetry(
+          tx -> tx.repository(FileRepository.class).complete(p, id, key, chunkCount.get(), scan));
       return new ReceivedFile(
           id, kind.withExtension(name), kind.type(), total, hex(plain), hex(sealed));
     }

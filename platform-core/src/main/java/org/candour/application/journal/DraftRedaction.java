@@ -12,9 +12,13 @@ import org.candour.application.store.CaseMeetingRow;
 import org.candour.application.store.MeetingItemRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.WriteConflictException;
+import org.candour.application.store.erasure.ErasureRepository;
+import org.candour.application.store.minutes.DraftMinutesRepository;
 import org.candour.application.store.minutes.MinutesTextRow;
+import org.candour.application.store.notes.NoteRepository;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.application.store.returns.DraftAnswerRow;
+import org.candour.application.store.returns.DraftReturnRepository;
 import org.candour.application.store.returns.ReturnApprovalRow;
 import org.candour.application.store.returns.ReturnKey;
 import org.candour.domain.criteria.Value;
@@ -73,8 +77,12 @@ public final class DraftRedaction {
     }
     this.redactor = new Redactor(erased.stream().map(ErasedAnswer::value).toList());
     if (!journal.isEmpty() && journal.get(0).subject().kind() == JournalSubject.Kind.CASE) {
-      tx.erasures().draftReturns(partnership, subject).forEach(this::planReturn);
-      tx.erasures().privateNotes(partnership, subject).forEach(this::planNote);
+      tx.repository(ErasureRepository.class)
+          .draftReturns(partnership, subject)
+          .forEach(this::planReturn);
+      tx.repository(ErasureRepository.class)
+          .privateNotes(partnership, subject)
+          .forEach(this::planNote);
       minutesAbout(partnership, tx, subject).forEach(this::planMinutes);
     } else {
       minutesOfErasedNotes().forEach(this::planMinutes);
@@ -87,7 +95,10 @@ public final class DraftRedaction {
     List<MinutesTextRow> rows = new ArrayList<>();
     for (CaseMeetingRow listing : tx.meetings().ofCase(partnership, caseId)) {
       MeetingItemRow item = listing.item();
-      tx.minutes().of(partnership, item.body(), item.meeting()).stream()
+      tx
+          .repository(DraftMinutesRepository.class)
+          .of(partnership, item.body(), item.meeting())
+          .stream()
           .filter(row -> row.part().equals(item.item()))
           .forEach(rows::add);
     }
@@ -100,7 +111,10 @@ public final class DraftRedaction {
         .flatMap(
             answer ->
                 answer.event() instanceof MinutesEvent.MinutesSent sent
-                    ? tx.erasures().draftMinutes(p, sent.meeting()).stream()
+                    ? tx
+                        .repository(ErasureRepository.class)
+                        .draftMinutes(p, sent.meeting())
+                        .stream()
                         .filter(row -> row.part().equals(answer.field()))
                     : Stream.empty())
         .distinct()
@@ -109,12 +123,13 @@ public final class DraftRedaction {
 
   private void planReturn(ReturnKey draft) {
     List<Runnable> writes = new ArrayList<>();
-    for (DraftAnswerRow row : tx.draftReturns().of(p, draft)) {
+    for (DraftAnswerRow row : tx.repository(DraftReturnRepository.class).of(p, draft)) {
       Value answer = JournalFormat.readValue(row.content().array());
       boolean copy = isCopy(draft, row.field(), answer);
       Value redacted = copy ? new Value.Text(Redactor.MARKER) : redactor.redact(answer);
       if (copy && !(answer instanceof Value.Text)) {
-        writes.add(() -> tx.erasures().deleteDraftAnswer(p, draft, row.field()));
+        writes.add(
+            () -> tx.repository(ErasureRepository.class).deleteDraftAnswer(p, draft, row.field()));
       } else if (!redacted.equals(answer)) {
         DraftAnswerRow next =
             new DraftAnswerRow(
@@ -123,13 +138,16 @@ public final class DraftRedaction {
                 row.person(),
                 row.at(),
                 ByteString.of(JournalFormat.writeValue(redacted)));
-        writes.add(() -> requireWritten(tx.draftReturns().put(p, draft, next)));
+        writes.add(
+            () -> requireWritten(tx.repository(DraftReturnRepository.class).put(p, draft, next)));
       }
     }
-    tx.draftReturns()
+    tx.repository(DraftReturnRepository.class)
         .findApproval(p, draft)
         .flatMap(this::redactComment)
-        .ifPresent(row -> writes.add(() -> tx.draftReturns().putApproval(p, row)));
+        .ifPresent(
+            row ->
+                writes.add(() -> tx.repository(DraftReturnRepository.class).putApproval(p, row)));
     drafts.add(new Draft(Kind.DRAFT_RETURN, draft, writes));
   }
 
@@ -163,7 +181,7 @@ public final class DraftRedaction {
         Kind.PRIVATE_NOTE,
         note,
         note.content(),
-        text -> tx.ownNotes().put(p, note.withContent(text)));
+        text -> tx.repository(NoteRepository.class).put(p, note.withContent(text)));
   }
 
   private void planMinutes(MinutesTextRow row) {
@@ -171,7 +189,8 @@ public final class DraftRedaction {
         Kind.DRAFT_MINUTES,
         row,
         row.content(),
-        text -> requireWritten(tx.minutes().put(p, row.revised(text))));
+        text ->
+            requireWritten(tx.repository(DraftMinutesRepository.class).put(p, row.revised(text))));
   }
 
   private void plan(Kind kind, Object row, ByteString content, Consumer<ByteString> write) {

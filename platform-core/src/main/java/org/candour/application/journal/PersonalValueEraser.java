@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.store.Store;
+import org.candour.application.store.erasure.ErasureRepository;
+import org.candour.application.store.files.FileRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.ErasureEvent.Erasure;
@@ -83,7 +85,7 @@ public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
                         : Stream.empty())
             .toList();
     if (events.stream().anyMatch(PersonalValueEraser::endsCase)) {
-      tx.erasures().deleteDrafts(p, subject);
+      tx.repository(ErasureRepository.class).deleteDrafts(p, subject);
     } else {
       new DraftRedaction(p, tx, subject, journal, values).apply();
     }
@@ -92,7 +94,7 @@ public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
         throw new IllegalStateException("what was to be erased was not there");
       }
       if (value.field().equals(AttachedFile.HASH)) {
-        tx.files().erase(p, subject, value.place());
+        tx.repository(FileRepository.class).erase(p, subject, value.place());
       }
     }
     tx.journals().eraseCopies(p, subject);

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.RefusalRow;
-import org.candour.application.store.Store;
 import org.candour.application.store.StoredEntry;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.tenancy.PartnershipId;
@@ -42,7 +42,7 @@ public final class RefusalEntry {
   public static StoredEntry next(
       PartnershipId partnership,
       Optional<StoredEntry> last,
-      Store.Partnerships.Newest newest,
+      PartnershipRepository.Newest newest,
       RefusalRow refusal,
       Instant now) {
     Instant recorded = last.map(StoredEntry::recorded).filter(now::isBefore).orElse(now);
@@ -75,7 +75,7 @@ public final class RefusalEntry {
   }
 
   private static byte[] write(
-      RefusalRow refusal, Instant recorded, Store.Partnerships.Newest newest) {
+      RefusalRow refusal, Instant recorded, PartnershipRepository.Newest newest) {
     ObjectNode entry = JournalFormat.JSON.createObjectNode();
     ObjectNode stamp = entry.putObject("stamp");
     stamp.put("happened", refusal.at().toString());

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.mail.RenderedMail.Line;
 import org.candour.application.store.Ids;
-import org.candour.application.store.mail.OutboxRow;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
@@ -45,7 +44,7 @@ public record AccountRequestNotifier(MailEnqueuer telling) {
             CONFIRMED,
             Long.toString(request.place()),
             telling.now());
-    telling.tx().outbox().put(telling.p(), List.of(row));
+    telling.tx().repository(OutboxRepository.class).put(telling.p(), List.of(row));
   }
 
   static boolean handles(String about) {

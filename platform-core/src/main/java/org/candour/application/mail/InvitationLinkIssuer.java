@@ -7,8 +7,8 @@ import org.candour.application.crypto.IssuedInvitationLink;
 import org.candour.application.crypto.Secret;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.store.Ids;
-import org.candour.application.store.mail.OutboxRow;
-import org.candour.application.store.opening.PersonLinkRow;
+import org.candour.application.store.admin.PersonLinkRow;
+import org.candour.application.store.admin.ProvisioningRepository;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
@@ -34,7 +34,10 @@ public record InvitationLinkIssuer(MailEnqueuer telling) {
             ABOUT,
             Long.toString(invitedPerson.place()),
             telling.now());
-    telling.tx().outbox().put(telling.p(), List.of(row.unbatched(telling.now())));
+    telling
+        .tx()
+        .repository(OutboxRepository.class)
+        .put(telling.p(), List.of(row.unbatched(telling.now())));
   }
 
   /** Generates a link to be passed on manually. */
@@ -42,7 +45,7 @@ public record InvitationLinkIssuer(MailEnqueuer telling) {
     Secret secret = Secret.generate();
     telling
         .tx()
-        .provisioning()
+        .repository(ProvisioningRepository.class)
         .invite(
             telling.p(),
             new PersonLinkRow(

@@ -12,7 +12,6 @@ import org.candour.application.mail.RenderedMail.Invitation;
 import org.candour.application.mail.RenderedMail.Line;
 import org.candour.application.mail.RenderedMail.Part;
 import org.candour.application.store.PersonRow;
-import org.candour.application.store.mail.OutboxRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -80,7 +79,7 @@ record MailComposer(MailEnqueuer telling) {
   private void end(List<OutboxRow> rows, OutboxRow.State how, String why) {
     telling
         .tx()
-        .outbox()
+        .repository(OutboxRepository.class)
         .end(telling.p(), rows.stream().map(OutboxRow::id).toList(), how, why, telling.now());
   }
 

@@ -10,8 +10,7 @@ import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.Ids;
 import org.candour.application.store.Store;
-import org.candour.application.store.mail.OutboxRow;
-import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -64,7 +63,7 @@ public record MailEnqueuer(PartnershipId p, Store.Tx tx, PartnershipData data, I
             .map(row -> standaloneIfRequired(kind, row))
             .toList();
     if (!rows.isEmpty()) {
-      tx.outbox().put(p, rows);
+      tx.repository(OutboxRepository.class).put(p, rows);
     }
   }
 

@@ -11,7 +11,6 @@ import org.candour.application.notes.PrivateNote;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Store;
-import org.candour.application.store.mail.OutboxRow;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;

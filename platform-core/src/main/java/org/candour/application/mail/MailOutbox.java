@@ -12,9 +12,7 @@ import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.Store;
-import org.candour.application.store.mail.OutboxRepository;
-import org.candour.application.store.mail.OutboxRow;
-import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 
@@ -81,7 +79,8 @@ public class MailOutbox {
             return Optional.<Optional<RenderedMail>>empty();
           }
           List<OutboxRow> rows =
-              tx.outbox().claimMail(partnership, ready(now), now.plus(OutboxDelivery.CLAIM));
+              tx.repository(OutboxRepository.class)
+                  .claimMail(partnership, ready(now), now.plus(OutboxDelivery.CLAIM));
           return rows.isEmpty()
               ? Optional.<Optional<RenderedMail>>empty()
               : Optional.of(

@@ -44,7 +44,7 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
           if (command instanceof MailCommand.ChooseMail chooseMail) {
             change
                 .tx()
-                .outbox()
+                .repository(OutboxRepository.class)
                 .setDailyDigest(who.partnership(), who.person(), chooseMail.daily());
           } else {
             retry(change, (MailCommand.SendAgain) command);
@@ -69,7 +69,9 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
           queries
               .store()
               .inTransactionWithRetry(
-                  tx -> tx.outbox().purge(partnership, before, MailKind.NOTICE.code(), BATCH_SIZE));
+                  tx ->
+                      tx.repository(OutboxRepository.class)
+                          .purge(partnership, before, MailKind.NOTICE.code(), BATCH_SIZE));
     }
   }
 
@@ -81,7 +83,10 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
                   Reason.authority("Only the business unit sends a mail again.")
                       .withRemedy("Ask somebody of the business unit."))));
     }
-    if (!change.tx().outbox().requeue(change.partnership(), sendAgain.mail(), change.now())) {
+    if (!change
+        .tx()
+        .repository(OutboxRepository.class)
+        .requeue(change.partnership(), sendAgain.mail(), change.now())) {
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(

@@ -13,7 +13,6 @@ import org.candour.application.mail.MailView.Unreached;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.PersonRow;
-import org.candour.application.store.mail.OutboxRow;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -26,7 +25,10 @@ record MailViewBuilder(RequestContext request) {
     boolean runs = request.caller().runs();
     return new MailView(
         address(),
-        request.tx().outbox().hasDailyDigest(request.partnership(), request.person()),
+        request
+            .tx()
+            .repository(OutboxRepository.class)
+            .hasDailyDigest(request.partnership(), request.person()),
         runs,
         runs ? notSent() : List.of(),
         runs ? unreached() : List.of());
@@ -36,7 +38,11 @@ record MailViewBuilder(RequestContext request) {
   int failed() {
     return request.caller().runs()
         ? (int)
-            request.tx().outbox().notSent(request.partnership(), MAX_UNDELIVERED).stream()
+            request
+                .tx()
+                .repository(OutboxRepository.class)
+                .notSent(request.partnership(), MAX_UNDELIVERED)
+                .stream()
                 .filter(row -> row.state() == OutboxRow.State.FAILED)
                 .map(OutboxRow::mail)
                 .distinct()
@@ -55,7 +61,7 @@ record MailViewBuilder(RequestContext request) {
     Map<String, List<OutboxRow>> mails = new LinkedHashMap<>();
     request
         .tx()
-        .outbox()
+        .repository(OutboxRepository.class)
         .notSent(request.partnership(), MAX_UNDELIVERED)
         .forEach(row -> mails.computeIfAbsent(row.mail(), mail -> new ArrayList<>()).add(row));
     return mails.values().stream().map(this::notSent).toList();

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.store.Ids;
-import org.candour.application.store.mail.OutboxRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.mail.RenderedMail.Line;
 import org.candour.application.store.MeetingRow;
-import org.candour.application.store.mail.OutboxRow;
+import org.candour.application.store.minutes.DraftMinutesRepository;
 import org.candour.domain.body.Body;
 import org.candour.domain.time.LondonTime;
 
@@ -23,7 +23,11 @@ public record MinutesMailRenderer(MailEnqueuer telling) {
 
   /** Returns empty if the minutes no longer await the recipient. */
   Optional<Line> line(OutboxRow row) {
-    return telling.tx().minutes().assignedTo(telling.p(), row.person()).stream()
+    return telling
+        .tx()
+        .repository(DraftMinutesRepository.class)
+        .assignedTo(telling.p(), row.person())
+        .stream()
         .filter(
             meetingRow -> outboxKey(meetingRow.body(), meetingRow.meeting()).equals(row.about()))
         .findFirst()

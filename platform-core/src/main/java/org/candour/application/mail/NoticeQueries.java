@@ -8,9 +8,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.application.mail.NoticeView.Person;
 import org.candour.application.mail.NoticeView.Sending;
+import org.candour.application.mail.OutboxRow.State;
 import org.candour.application.request.RequestContext;
-import org.candour.application.store.mail.OutboxRow;
-import org.candour.application.store.mail.OutboxRow.State;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -51,7 +50,10 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
 
   /** Returns a partnership's notice rows that have not yet been settled. */
   public static List<OutboxRow> unsettled(MailEnqueuer telling) {
-    return telling.tx().outbox().ofKind(telling.p(), MailKind.NOTICE.code(), SETTLED);
+    return telling
+        .tx()
+        .repository(OutboxRepository.class)
+        .ofKind(telling.p(), MailKind.NOTICE.code(), SETTLED);
   }
 
   /** Returns the notices that the caller is responsible for sending, in policy order. */

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.store.mail.OutboxRow;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Owner;
@@ -68,7 +67,7 @@ public record NoticeRecipients(
         sent.stream().map(entry -> Long.toString(entry.place())).collect(Collectors.toSet());
     return places.isEmpty()
         ? Stream.empty()
-        : telling.tx().outbox().sent(telling.p(), caseId).stream()
+        : telling.tx().repository(OutboxRepository.class).sent(telling.p(), caseId).stream()
             .filter(row -> row.kind().equals(MailKind.NOTICE.code()))
             .filter(row -> places.contains(row.occurrence()))
             .map(OutboxRow::person);

@@ -6,10 +6,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.request.Clocks;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredPartnership;
-import org.candour.application.store.mail.OutboxRow;
-import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -32,7 +32,7 @@ public record OutboxDelivery(Store store, InstantSource clock) {
   public List<PartnershipId> acquirePartnerships(String lease, String holder, Duration length) {
     return store.inTransactionWithRetry(
         tx ->
-            tx.leases().tryLease(lease, holder, length)
+            tx.repository(LeaseRepository.class).tryLease(lease, holder, length)
                 ? tx.partnerships().all().stream()
                     .map(StoredPartnership::id)
                     .filter(partnership -> !SandboxId.isSandbox(partnership))
@@ -66,11 +66,11 @@ public record OutboxDelivery(Store store, InstantSource clock) {
           Optional<Instant> next =
               permanent
                   ? Optional.empty()
-                  : tx.outbox().of(partnership, id).stream()
+                  : tx.repository(OutboxRepository.class).of(partnership, id).stream()
                       .findFirst()
                       .flatMap(row -> RetrySchedule.next(row, now));
           next.ifPresentOrElse(
-              then -> tx.outbox().retryLater(partnership, id, why, then),
+              then -> tx.repository(OutboxRepository.class).retryLater(partnership, id, why, then),
               () -> end(tx, partnership, id, OutboxRow.State.FAILED, why, now));
           return next;
         });
@@ -83,7 +83,10 @@ public record OutboxDelivery(Store store, InstantSource clock) {
       OutboxRow.State how,
       String why,
       Instant now) {
-    List<String> ids = tx.outbox().of(partnership, id).stream().map(OutboxRow::id).toList();
-    tx.outbox().end(partnership, ids, how, why, now);
+    List<String> ids =
+        tx.repository(OutboxRepository.class).of(partnership, id).stream()
+            .map(OutboxRow::id)
+            .toList();
+    tx.repository(OutboxRepository.class).end(partnership, ids, how, why, now);
   }
 }

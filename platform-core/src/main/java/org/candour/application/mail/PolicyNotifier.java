@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.mail.RenderedMail.Line;
 import org.candour.application.store.Ids;
+import org.candour.application.store.policy.DraftRepository;
 import org.candour.application.store.policy.DraftRow.State;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
@@ -81,7 +82,7 @@ public record PolicyNotifier(MailEnqueuer telling) {
   }
 
   private boolean hasDraftIn(State state) {
-    return telling.tx().drafts().all(telling.p()).stream()
+    return telling.tx().repository(DraftRepository.class).all(telling.p()).stream()
         .anyMatch(draftRow -> draftRow.state() == state);
   }
 

@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.candour.application.mail.RenderedMail.Line;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.store.CaseRow;
-import org.candour.application.store.mail.OutboxRow;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.store.mail.OutboxRow;
 
 /**
  * The retry schedule for outbox messages: after 1, 5 and 30 minutes, then hourly, for three days.

@@ -9,6 +9,7 @@ import java.util.List;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredPartnership;
 import org.candour.domain.tenancy.PartnershipId;
@@ -51,7 +52,7 @@ public class RecurringDutyProjector {
   public List<PartnershipId> acquirePartnerships(String holder, Duration length) {
     return store.inTransactionWithRetry(
         tx ->
-            tx.leases().tryLease(LEASE, holder, length)
+            tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length)
                 ? tx.partnerships().all().stream().map(StoredPartnership::id).toList()
                 : List.of());
   }

@@ -15,6 +15,7 @@ import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
 import org.candour.application.store.StoredEntry;
 import org.candour.application.store.WriteConflictException;
+import org.candour.application.store.minutes.DraftMinutesRepository;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -97,7 +98,7 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
             change.person(),
             change.now(),
             ByteString.utf8(writeMinutes.text().strip()));
-    if (!change.tx().minutes().put(change.partnership(), row)) {
+    if (!change.tx().repository(DraftMinutesRepository.class).put(change.partnership(), row)) {
       throw new WriteConflictException(
           "this part of the minutes", new IllegalStateException("written before"));
     }
@@ -145,7 +146,12 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
     JournalEntry entry =
         new BodyJournal(change, body).add(meeting, new MinutesSent(meeting, chair, answers));
     rows.keySet()
-        .forEach(part -> change.tx().minutes().remove(change.partnership(), body, meeting, part));
+        .forEach(
+            part ->
+                change
+                    .tx()
+                    .repository(DraftMinutesRepository.class)
+                    .remove(change.partnership(), body, meeting, part));
     assignTo(Optional.of(chair), entry);
   }
 
@@ -178,7 +184,10 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
 
   /** Puts the minutes on the person's work list and notifies them by email. */
   private void assignTo(Optional<PersonId> person, JournalEntry entry) {
-    change.tx().minutes().assignTo(change.partnership(), body, meeting, person);
+    change
+        .tx()
+        .repository(DraftMinutesRepository.class)
+        .assignTo(change.partnership(), body, meeting, person);
     MailEnqueuer.of(change.request())
         .enqueue(
             person.filter(who -> !who.equals(change.person())).stream().toList(),

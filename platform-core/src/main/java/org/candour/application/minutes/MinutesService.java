@@ -12,6 +12,7 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.MeetingRow;
 import org.candour.application.store.ReadKind;
+import org.candour.application.store.minutes.DraftMinutesRepository;
 
 /** Commands and queries on meeting minutes. */
 public record MinutesService(CommandRunner runner, QueryRunner queries) {
@@ -35,7 +36,11 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
         .read(
             who,
             request ->
-                request.tx().minutes().assignedTo(request.partnership(), who.person()).stream()
+                request
+                    .tx()
+                    .repository(DraftMinutesRepository.class)
+                    .assignedTo(request.partnership(), who.person())
+                    .stream()
                     .map(row -> waiting(request, row))
                     .toList())
         .orElse(List.of());

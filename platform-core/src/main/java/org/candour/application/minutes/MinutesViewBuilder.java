@@ -11,6 +11,7 @@ import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.Ids;
 import org.candour.application.store.ReadKind;
+import org.candour.application.store.minutes.DraftMinutesRepository;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalSubject;
@@ -140,7 +141,11 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
   }
 
   Map<String, MinutesTextRow> texts() {
-    return request.tx().minutes().of(request.partnership(), body, meeting).stream()
+    return request
+        .tx()
+        .repository(DraftMinutesRepository.class)
+        .of(request.partnership(), body, meeting)
+        .stream()
         .collect(Collectors.toMap(MinutesTextRow::part, row -> row));
   }
 

@@ -11,6 +11,7 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.Store;
+import org.candour.application.store.notes.NoteRepository;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.tenancy.PartnershipId;
@@ -65,7 +66,7 @@ public record NoteService(QueryRunner queries) {
   /** Returns a person's notes on a case, for use in messages to that person only. */
   public static List<PrivateNote> of(
       Store.Tx tx, PartnershipId partnership, String caseId, PersonId person) {
-    return tx.ownNotes().of(partnership, caseId, person).stream()
+    return tx.repository(NoteRepository.class).of(partnership, caseId, person).stream()
         .filter(row -> PrivateNote.isNoteKey(row.about()))
         .map(PrivateNote::of)
         .sorted(
@@ -107,7 +108,7 @@ public record NoteService(QueryRunner queries) {
               new PrivateNote(id, text.strip(), request.now(), by, by.isPresent() && done);
           request
               .tx()
-              .ownNotes()
+              .repository(NoteRepository.class)
               .put(
                   request.partnership(),
                   new OwnNoteRow(
@@ -136,7 +137,11 @@ public record NoteService(QueryRunner queries) {
                 request.data().appointments(),
                 request.person(),
                 request.now()));
-    return request.tx().ownNotes().tasks(request.partnership(), to, Integer.MAX_VALUE).stream()
+    return request
+        .tx()
+        .repository(NoteRepository.class)
+        .tasks(request.partnership(), to, Integer.MAX_VALUE)
+        .stream()
         .map(PrivateTask::of)
         .toList();
   }
@@ -146,6 +151,7 @@ public record NoteService(QueryRunner queries) {
     LocalDate day = LondonTime.dayOf(queries.now()).minusDays(GRACE_DAYS);
     return queries
         .store()
-        .inTransactionWithRetry(tx -> tx.ownNotes().deleteForLeavers(partnership, day));
+        .inTransactionWithRetry(
+            tx -> tx.repository(NoteRepository.class).deleteForLeavers(partnership, day));
   }
 }

@@ -2,7 +2,6 @@ package org.candour.application.packs;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.application.store.packs.PackRow;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.time.LondonTime;
 

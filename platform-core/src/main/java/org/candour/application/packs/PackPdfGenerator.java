@@ -16,15 +16,13 @@ import java.util.logging.Logger;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.FileStorageConfig;
 import org.candour.application.files.StoredFileService;
+import org.candour.application.packs.PackCopyRow.State;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
-import org.candour.application.store.packs.PackCopyRow;
-import org.candour.application.store.packs.PackCopyRow.State;
-import org.candour.application.store.packs.PackFailure;
-import org.candour.application.store.packs.PackRow;
 import org.candour.document.pdf.Booklet;
 import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Printed;
@@ -114,17 +112,24 @@ public class PackPdfGenerator {
   }
 
   private Optional<PackRow> firstWaiting(PartnershipId partnership) {
-    return store.inTransactionWithRetry(tx -> tx.packs().waiting(partnership, 1)).stream()
+    return store
+        .inTransactionWithRetry(tx -> tx.repository(PackRepository.class).waiting(partnership, 1))
+        .stream()
         .findFirst();
   }
 
   private boolean lease(PartnershipId partnership, String worker, Duration length) {
     return store.inTransactionWithRetry(
-        tx -> tx.leases().tryLease(LEASE + partnership.value(), worker, length));
+        tx ->
+            tx.repository(LeaseRepository.class)
+                .tryLease(LEASE + partnership.value(), worker, length));
   }
 
   private void buildOldestRequest(PartnershipId partnership, PackRow pack, String worker) {
-    store.inTransactionWithRetry(tx -> tx.packs().copies(partnership, pack.id())).stream()
+    store
+        .inTransactionWithRetry(
+            tx -> tx.repository(PackRepository.class).copies(partnership, pack.id()))
+        .stream()
         .filter(copy -> copy.state() == State.WAITS)
         .min(Comparator.comparing(PackCopyRow::asked))
         .ifPresent(copy -> generateCopy(partnership, pack, copy, worker));
@@ -148,7 +153,9 @@ public class PackPdfGenerator {
       }
     } finally {
       PackCopyRow now = ended;
-      boolean kept = store.inTransactionWithRetry(tx -> tx.packs().end(partnership, asked, now));
+      boolean kept =
+          store.inTransactionWithRetry(
+              tx -> tx.repository(PackRepository.class).end(partnership, asked, now));
       if (!kept) {
         now.file().ifPresent(file -> files.remove(partnership, file));
       }
@@ -191,13 +198,17 @@ public class PackPdfGenerator {
     PackLayout laid = before.orElseGet(() -> PackLayout.of(parts, printed.get(0)));
     if (before.isEmpty()
         && !store.inTransactionWithRetry(
-            tx -> tx.packs().saveLayout(partnership, pack.id(), laid.serialise()))) {
+            tx ->
+                tx.repository(PackRepository.class)
+                    .saveLayout(partnership, pack.id(), laid.serialise()))) {
       // another node fixed the page numbers first, and this file has to agree with them
       files.remove(partnership, file);
       PackRow laidOut =
           store
               .inTransactionWithRetry(
-                  tx -> tx.packs().of(partnership, pack.subject(), pack.about()))
+                  tx ->
+                      tx.repository(PackRepository.class)
+                          .of(partnership, pack.subject(), pack.about()))
               .get(pack.number() - 1);
       return generate(partnership, laidOut, asked, worker);
     }
@@ -225,7 +236,8 @@ public class PackPdfGenerator {
     return PackService.newParts(
         all,
         store.inTransactionWithRetry(
-            tx -> tx.packs().of(partnership, pack.subject(), pack.about())));
+            tx ->
+                tx.repository(PackRepository.class).of(partnership, pack.subject(), pack.about())));
   }
 
   private static Booklet booklet(PackCover cover, int front, List<Booklet.Part> parts) {
@@ -296,8 +308,10 @@ public class PackPdfGenerator {
         int percent = Math.max(1, progress.percent()); // 0 means that it has not started
         store.inTransactionWithRetry(
             tx -> {
-              tx.packs().saveProgress(partnership, asked, progress.parts(), parts, percent);
-              return tx.leases().tryLease(LEASE + partnership.value(), worker, LEASE_DURATION);
+              tx.repository(PackRepository.class)
+                  .saveProgress(partnership, asked, progress.parts(), parts, percent);
+              return tx.repository(LeaseRepository.class)
+                  .tryLease(LEASE + partnership.value(), worker, LEASE_DURATION);
             });
       }
     };

@@ -20,9 +20,8 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.store.Ids;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.Store;
+import org.candour.application.store.notes.NoteRepository;
 import org.candour.application.store.notes.OwnNoteRow;
-import org.candour.application.store.packs.PackCopyRow;
-import org.candour.application.store.packs.PackRow;
 import org.candour.domain.rule.Reason;
 import org.candour.proof.ByteString;
 
@@ -97,7 +96,10 @@ public class PackService {
   }
 
   private static List<PackRow> rows(RequestContext request, PackTarget of, PackContent all) {
-    return request.tx().packs().of(request.partnership(), all.subject(), of.about());
+    return request
+        .tx()
+        .repository(PackRepository.class)
+        .of(request.partnership(), all.subject(), of.about());
   }
 
   /** Returns the parts that are not yet in any of the given packs. */
@@ -151,7 +153,7 @@ public class PackService {
               request.person(),
               request.now(),
               Optional.empty());
-      request.tx().packs().begin(request.partnership(), row);
+      request.tx().repository(PackRepository.class).begin(request.partnership(), row);
       requestPdf(request, row, "");
     }
     return Optional.of(new Outcome.Done<>(list(request, of, all)));
@@ -165,7 +167,7 @@ public class PackService {
   private static void requestPdf(RequestContext request, PackRow row, String readers) {
     request
         .tx()
-        .packs()
+        .repository(PackRepository.class)
         .requestCopy(
             request.partnership(),
             PackCopyRow.asked(row.id(), readers, request.person(), request.now()));
@@ -246,7 +248,7 @@ public class PackService {
             part -> {
               request
                   .tx()
-                  .ownNotes()
+                  .repository(NoteRepository.class)
                   .put(
                       request.partnership(),
                       new OwnNoteRow(
@@ -271,7 +273,12 @@ public class PackService {
         of,
         request ->
             PackContent.subject(request, of)
-                .map(subject -> request.tx().packs().of(request.partnership(), subject, of.about()))
+                .map(
+                    subject ->
+                        request
+                            .tx()
+                            .repository(PackRepository.class)
+                            .of(request.partnership(), subject, of.about()))
                 .filter(rows -> number > 0 && number <= rows.size())
                 .flatMap(rows -> views(request, of, rows, number))
                 .map(wanted::in));

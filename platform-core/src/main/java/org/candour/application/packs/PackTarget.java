@@ -1,7 +1,5 @@
 package org.candour.application.packs;
 
-import org.candour.application.store.packs.PackRow;
-
 /** The review or meeting that a pack is for. */
 public sealed interface PackTarget {
   /** A review of a case. */

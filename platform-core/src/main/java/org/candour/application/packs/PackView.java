@@ -6,9 +6,8 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.files.FileView;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.packs.PackCopyRow.State;
 import org.candour.application.request.Caller;
-import org.candour.application.store.packs.PackCopyRow.State;
-import org.candour.application.store.packs.PackFailure;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.Passage;
 

@@ -12,9 +12,8 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.packs.PackView.Part;
 import org.candour.application.packs.PackView.Progress;
 import org.candour.application.request.RequestContext;
+import org.candour.application.store.notes.NoteRepository;
 import org.candour.application.store.notes.OwnNoteRow;
-import org.candour.application.store.packs.PackCopyRow;
-import org.candour.application.store.packs.PackRow;
 
 /** Builds a user's view of one pack. */
 record PackViewBuilder(
@@ -34,7 +33,11 @@ record PackViewBuilder(
 
   private Optional<PackCopyRow> copy() {
     String readers = audienceKey();
-    return request.tx().packs().copies(request.partnership(), row.id()).stream()
+    return request
+        .tx()
+        .repository(PackRepository.class)
+        .copies(request.partnership(), row.id())
+        .stream()
         .filter(copy -> copy.readers().equals(readers))
         .findFirst();
   }
@@ -138,7 +141,10 @@ record PackViewBuilder(
   private Map<String, String> notes(String caseId) {
     Map<String, String> notes = new HashMap<>();
     for (OwnNoteRow note :
-        request.tx().ownNotes().of(request.partnership(), caseId, request.person())) {
+        request
+            .tx()
+            .repository(NoteRepository.class)
+            .of(request.partnership(), caseId, request.person())) {
       notes.put(note.about(), note.content().utf8());
     }
     return notes;

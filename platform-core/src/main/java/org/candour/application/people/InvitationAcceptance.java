@@ -13,7 +13,8 @@ import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.Store;
-import org.candour.application.store.opening.PersonLinkRow;
+import org.candour.application.store.admin.PersonLinkRow;
+import org.candour.application.store.admin.ProvisioningRepository;
 import org.candour.domain.body.Actor;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
@@ -105,7 +106,7 @@ public record InvitationAcceptance(CommandRunner runner) {
 
   private static Optional<PersonLinkRow> link(Secret secret, PartnershipJournal own) {
     return own.tx()
-        .provisioning()
+        .repository(ProvisioningRepository.class)
         .link(own.p(), secret.hash())
         .filter(link -> !own.data().closed());
   }
@@ -183,7 +184,7 @@ public record InvitationAcceptance(CommandRunner runner) {
 
   private static boolean recordReuse(
       PartnershipId partnership, Secret secret, Store.Tx tx, Instant now) {
-    tx.provisioning().recordReuseAttempt(partnership, secret.hash(), now);
+    tx.repository(ProvisioningRepository.class).recordReuseAttempt(partnership, secret.hash(), now);
     return true;
   }
 

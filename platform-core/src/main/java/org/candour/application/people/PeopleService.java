@@ -20,7 +20,7 @@ import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RollbackException;
-import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
+import org.candour.application.store.admin.ProvisioningRepository;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
@@ -58,7 +59,7 @@ public record PeopleViewBuilder(RequestContext request) {
     Map<PersonId, Instant> all = new HashMap<>();
     request
         .tx()
-        .provisioning()
+        .repository(ProvisioningRepository.class)
         .reuseAttempts(request.partnership())
         .forEach((invited, at) -> all.put(roster.resolve(invited), at));
     return all;

@@ -12,6 +12,7 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.TemplateParameters;
 import org.candour.application.store.StoredFramework;
+import org.candour.application.store.admin.ProvisioningRepository;
 import org.candour.application.store.policy.DraftRepository;
 import org.candour.application.store.policy.DraftRow;
 import org.candour.application.store.policy.PolicyText;
@@ -36,7 +37,7 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
   }
 
   DraftRepository store() {
-    return request.tx().drafts();
+    return request.tx().repository(DraftRepository.class);
   }
 
   List<DraftRow> all() {
@@ -156,7 +157,8 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
     Framework own = request.caller().framework();
     TemplateParameters templateParameters =
         new TemplateParameters(partnership(), own.name(), own.bankHolidays(), own.inForceFrom());
-    String begun = request.tx().provisioning().template(partnership()).orElse("");
+    String begun =
+        request.tx().repository(ProvisioningRepository.class).template(partnership()).orElse("");
     return texts.templates().stream()
         .map(
             policyTemplate ->

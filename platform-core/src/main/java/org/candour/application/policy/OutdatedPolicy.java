@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.store.Store;
+import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.StoredFramework;
 import org.candour.application.store.policy.PolicyText;
 
@@ -17,7 +17,7 @@ import org.candour.application.store.policy.PolicyText;
  */
 record OutdatedPolicy(int version, PolicyText policy, int bundledVersion) {
   static Optional<OutdatedPolicy> of(DraftQueries desk) {
-    Store.Partnerships partnerships = desk.request().tx().partnerships();
+    PartnershipRepository partnerships = desk.request().tx().partnerships();
     Set<Integer> withdrawn = partnerships.withdrawn(desk.partnership());
     List<StoredFramework> latestFirst =
         partnerships.frameworks(desk.partnership()).stream()

@@ -69,7 +69,7 @@ public record PolicyApprovers(RequestContext request) {
 
   /** Returns the version that awaits the caller's approval. Its authors are not asked. */
   public Optional<Integer> toApprove() {
-    DraftRepository drafts = request.tx().drafts();
+    DraftRepository drafts = request.tx().repository(DraftRepository.class);
     return isApprover()
         ? drafts.all(request.partnership()).stream()
             .filter(draft -> draft.state() == DraftRow.State.SENT)

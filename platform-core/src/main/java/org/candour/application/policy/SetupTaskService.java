@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
-import org.candour.application.store.opening.ProvisioningRepository;
+import org.candour.application.store.admin.ProvisioningRepository;
 import org.candour.proof.ByteString;
 
 /** Tracks the choices that a policy leaves to its partnership, for the business unit. */
@@ -16,7 +16,7 @@ public record SetupTaskService(QueryRunner queries) {
   }
 
   private static Optional<SetupTaskState> load(RequestContext request) {
-    ProvisioningRepository openings = request.tx().provisioning();
+    ProvisioningRepository openings = request.tx().repository(ProvisioningRepository.class);
     return request.caller().runs()
         ? Optional.of(
             new SetupTaskState(
@@ -38,7 +38,7 @@ public record SetupTaskService(QueryRunner queries) {
               if (may) {
                 request
                     .tx()
-                    .provisioning()
+                    .repository(ProvisioningRepository.class)
                     .markReviewed(request.partnership(), sentence, request.person(), request.now());
               }
               return may;

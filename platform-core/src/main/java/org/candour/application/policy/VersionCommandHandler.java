@@ -15,7 +15,7 @@ import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.StoredFramework;
-import org.candour.application.store.opening.ProvisioningRepository;
+import org.candour.application.store.admin.ProvisioningRepository;
 import org.candour.application.store.policy.DraftRow;
 import org.candour.application.store.policy.DraftRow.State;
 import org.candour.application.store.policy.PolicyText;
@@ -107,7 +107,7 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
     Optional<Rule> rule = Optional.ofNullable(current.rules().get(confirmReading.rule()));
     String reading = rule.flatMap(Rule::assumed).orElse("");
     ByteString sentence = SetupTaskState.sentenceHash(rule.map(Rule::says).orElse(""), reading);
-    ProvisioningRepository openings = desk.request().tx().provisioning();
+    ProvisioningRepository openings = desk.request().tx().repository(ProvisioningRepository.class);
     if (!openings.reviewedSentences(desk.partnership()).contains(sentence)) {
       write(new PolicyEvent.ReadingConfirmed(confirmReading.rule(), reading));
       openings.markReviewed(desk.partnership(), sentence, desk.request().person(), change.now());

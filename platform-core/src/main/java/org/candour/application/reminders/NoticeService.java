@@ -14,6 +14,9 @@ import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.NoticeQueries;
 import org.candour.application.mail.NoticeRecipients;
 import org.candour.application.mail.NoticeView;
+import org.candour.application.mail.OutboxRepository;
+import org.candour.application.mail.OutboxRow;
+import org.candour.application.mail.OutboxRow.State;
 import org.candour.application.request.Caller;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.CommandContext;
@@ -23,8 +26,6 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.Store;
-import org.candour.application.store.mail.OutboxRow;
-import org.candour.application.store.mail.OutboxRow.State;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
@@ -200,7 +201,7 @@ public record NoticeService(QueryRunner queries) {
     for (OutboxRow row : rows) {
       telling
           .tx()
-          .outbox()
+          .repository(OutboxRepository.class)
           .end(
               telling.p(),
               List.of(row.id()),

@@ -17,6 +17,7 @@ import org.candour.application.journal.JournalWriter;
 import org.candour.application.mail.ActionNotifier;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.MailKind;
+import org.candour.application.mail.OutboxRepository;
 import org.candour.application.notes.NoteService;
 import org.candour.application.notes.PrivateTask;
 import org.candour.application.request.Caller;
@@ -117,7 +118,11 @@ public record ReminderService(QueryRunner queries) {
 
   private static void remind(MailEnqueuer telling, RequestContext request) {
     Set<String> recentlyNotified =
-        telling.tx().outbox().since(telling.p(), telling.now().minus(QUIET_PERIOD)).stream()
+        telling
+            .tx()
+            .repository(OutboxRepository.class)
+            .since(telling.p(), telling.now().minus(QUIET_PERIOD))
+            .stream()
             .filter(row -> row.person().equals(request.person()))
             .map(row -> row.subject() + "/" + row.about())
             .collect(Collectors.toSet());

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.candour.application.journal.JournalReader;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.store.CaseRow;
-import org.candour.application.store.Store;
+import org.candour.application.store.JournalRepository;
 import org.candour.application.store.StoredEntry;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
@@ -36,7 +36,7 @@ final class CaseJournalCache {
       };
 
   /** Returns a case's journal, without personal values, at least as recent as the given row. */
-  PartnershipData.Journal load(PartnershipId partnership, CaseRow row, Store.Journals journals) {
+  PartnershipData.Journal load(PartnershipId partnership, CaseRow row, JournalRepository journals) {
     List<String> key = List.of(partnership.value(), row.id());
     Optional<PartnershipData.Journal> before = cached(key);
     if (before.isPresent() && JournalWriter.tag(before.get().head()).equals(row.tag())) {
@@ -74,7 +74,7 @@ final class CaseJournalCache {
       PartnershipId partnership,
       String caseId,
       PartnershipData.Journal known,
-      Store.Journals journals) {
+      JournalRepository journals) {
     List<StoredEntry> more = journals.after(partnership, caseId, known.entries().size());
     return more.isEmpty() || !more.get(0).previous().equals(known.head())
         ? Optional.empty()

@@ -6,7 +6,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import org.candour.application.store.Store;
-import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.admin.SandboxId;
+import org.candour.application.store.admin.SandboxRepository;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** Provides the service's only clock. Inner layers receive the time as an argument. */
@@ -21,7 +22,7 @@ public class Clocks {
   public static Instant now(InstantSource clock, PartnershipId partnership, Store.Tx tx) {
     Instant now = now(clock);
     return SandboxId.isSandbox(partnership)
-        ? now.plusSeconds(tx.sandboxes().clockOffsetSeconds(partnership))
+        ? now.plusSeconds(tx.repository(SandboxRepository.class).clockOffsetSeconds(partnership))
         : now;
   }
 

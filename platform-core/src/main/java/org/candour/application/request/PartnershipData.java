@@ -18,7 +18,7 @@ import org.candour.application.store.Store;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredEntry;
 import org.candour.application.store.StoredValue;
-import org.candour.application.store.changes.WebhookRow;
+import org.candour.application.store.webhooks.WebhookRow;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.framework.Framework;

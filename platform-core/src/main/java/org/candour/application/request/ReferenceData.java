@@ -3,9 +3,9 @@ package org.candour.application.request;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.PersonRow;
-import org.candour.application.store.Store;
-import org.candour.application.store.changes.WebhookRow;
+import org.candour.application.store.webhooks.WebhookRow;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.tenancy.PersonId;
@@ -22,7 +22,7 @@ import org.candour.domain.time.WorkingCalendar;
  * @param callbacks the registered webhooks
  */
 record ReferenceData(
-    Store.Partnerships.Newest newest,
+    PartnershipRepository.Newest newest,
     FrameworkHistory history,
     String region,
     WorkingCalendar calendar,

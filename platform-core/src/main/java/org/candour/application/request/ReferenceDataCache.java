@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.candour.application.journal.AppointmentRowMapper;
+import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.PersonRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredFramework;
+import org.candour.application.store.webhooks.WebhookRepository;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
@@ -60,7 +62,7 @@ public class ReferenceDataCache {
   }
 
   private ReferenceData referenceData(
-      PartnershipId partnership, Store.Partnerships.Newest newest, Store.Tx tx, Instant now) {
+      PartnershipId partnership, PartnershipRepository.Newest newest, Store.Tx tx, Instant now) {
     ReferenceData cached = lastRead.get(partnership);
     if (cached != null
         && cached.newest().equals(newest)
@@ -94,7 +96,7 @@ public class ReferenceDataCache {
                 .filter(
                     personRow -> personRow.cover().isPresent() || personRow.telephone().isPresent())
                 .collect(Collectors.toUnmodifiableMap(PersonRow::person, personRow -> personRow)),
-            tx.webhooks().all(partnership));
+            tx.repository(WebhookRepository.class).all(partnership));
     lastRead.put(partnership, read);
     return read;
   }

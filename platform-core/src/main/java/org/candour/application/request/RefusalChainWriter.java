@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.journal.RefusalEntry;
+import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.RefusalRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredEntry;
@@ -75,7 +76,7 @@ final class RefusalChainWriter {
   private List<StoredEntry> append(
       PartnershipId partnership, List<RefusalRow> refusals, Store.Tx tx) {
     Instant now = Clocks.now(clock, partnership, tx);
-    Store.Partnerships.Newest newest = tx.partnerships().newest(partnership).orElseThrow();
+    PartnershipRepository.Newest newest = tx.partnerships().newest(partnership).orElseThrow();
     Optional<StoredEntry> last =
         tx.journals().newest(partnership, RefusalEntry.SUBJECT, 1, 0).stream().findFirst();
     List<StoredEntry> links = new ArrayList<>();

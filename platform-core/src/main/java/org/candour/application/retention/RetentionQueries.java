@@ -17,6 +17,7 @@ import org.candour.application.retention.RetentionView.Row;
 import org.candour.application.store.CaseMeetingRow;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
+import org.candour.application.store.minutes.DraftMinutesRepository;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.domain.body.Body;
 import org.candour.domain.criteria.Value;
@@ -165,7 +166,11 @@ record RetentionQueries(RequestContext request) {
   /** Returns the sections of the draft minutes, except those about cases. */
   List<String> drafts(RetainedRecordId.Meeting of, List<JournalEntry> entries) {
     Set<String> items = MeetingRecords.items(entries);
-    return request.tx().minutes().of(request.partnership(), of.body(), of.meeting()).stream()
+    return request
+        .tx()
+        .repository(DraftMinutesRepository.class)
+        .of(request.partnership(), of.body(), of.meeting())
+        .stream()
         .map(MinutesTextRow::part)
         .filter(part -> !items.contains(part))
         .toList();

@@ -17,6 +17,7 @@ import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.ReadKind;
+import org.candour.application.store.minutes.DraftMinutesRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -143,7 +144,10 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
       journal.erase(
           RetentionQueries.erasure(RetentionStatus.of(of.meeting(), entries, records.retention())));
       for (String part : records.drafts(of, entries)) {
-        change.tx().minutes().remove(change.partnership(), of.body(), of.meeting(), part);
+        change
+            .tx()
+            .repository(DraftMinutesRepository.class)
+            .remove(change.partnership(), of.body(), of.meeting(), part);
       }
     }
     return records.view(of).orElseThrow();

@@ -9,6 +9,7 @@ import org.candour.application.mail.MailKind;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
+import org.candour.application.store.returns.DraftReturnRepository;
 import org.candour.application.store.returns.ReturnApprovalRow;
 import org.candour.application.store.returns.ReturnKey;
 import org.candour.domain.pathway.Owner;
@@ -30,7 +31,10 @@ record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, R
   }
 
   private Optional<ReturnApprovalRow> approvalRequest() {
-    return change.tx().draftReturns().findApproval(change.partnership(), returnKey());
+    return change
+        .tx()
+        .repository(DraftReturnRepository.class)
+        .findApproval(change.partnership(), returnKey());
   }
 
   /**
@@ -99,7 +103,7 @@ record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, R
   }
 
   private void put(ReturnApprovalRow row) {
-    change.tx().draftReturns().putApproval(change.partnership(), row);
+    change.tx().repository(DraftReturnRepository.class).putApproval(change.partnership(), row);
   }
 
   /** Sends the task assignment email, because the agency's task has passed to this person. */

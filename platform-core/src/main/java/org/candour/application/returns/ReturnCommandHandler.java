@@ -13,6 +13,7 @@ import org.candour.application.request.CommandContext;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.returns.DraftAnswerRow;
+import org.candour.application.store.returns.DraftReturnRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
@@ -123,7 +124,7 @@ record ReturnCommandHandler(
   private boolean put(String field, int number, Value value) {
     return change
         .tx()
-        .draftReturns()
+        .repository(DraftReturnRepository.class)
         .put(
             change.partnership(),
             at.of(opened.row().id()),
@@ -157,7 +158,10 @@ record ReturnCommandHandler(
                     sendReturn.answers(),
                     new ReturnApproval(change, opened, at).writer())));
     if (!selfContained || duty.agreedFirst()) {
-      change.tx().draftReturns().remove(change.partnership(), at.of(opened.row().id()));
+      change
+          .tx()
+          .repository(DraftReturnRepository.class)
+          .remove(change.partnership(), at.of(opened.row().id()));
     }
   }
 

@@ -12,11 +12,13 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReturnCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.mail.OutboxRepository;
+import org.candour.application.mail.OutboxRow;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.ReadKind;
-import org.candour.application.store.mail.OutboxRow;
+import org.candour.application.store.returns.DraftReturnRepository;
 import org.candour.application.store.returns.ReturnApprovalRow;
 
 /**
@@ -66,7 +68,11 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static Map<String, Instant> lastEmailed(RequestContext request, String caseId) {
-    return request.tx().outbox().sent(request.partnership(), caseId).stream()
+    return request
+        .tx()
+        .repository(OutboxRepository.class)
+        .sent(request.partnership(), caseId)
+        .stream()
         .collect(
             Collectors.toMap(
                 OutboxRow::about, OutboxRow::putAt, BinaryOperator.maxBy(naturalOrder())));
@@ -83,7 +89,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
             request ->
                 request
                     .tx()
-                    .draftReturns()
+                    .repository(DraftReturnRepository.class)
                     .approvalsInvolving(request.partnership(), who.person())
                     .stream()
                     .flatMap(row -> waiting(request, row).stream())

@@ -8,6 +8,7 @@ import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.journal.JournalFormat;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.returns.DraftAnswerRow;
+import org.candour.application.store.returns.DraftReturnRepository;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Owner;
@@ -100,7 +101,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   private Optional<ReturnView.Approval> approval(ReturnLocator at) {
     return request
         .tx()
-        .draftReturns()
+        .repository(DraftReturnRepository.class)
         .findApproval(request.partnership(), at.of(opened.row().id()))
         .map(
             row ->
@@ -128,7 +129,10 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   List<DraftAnswerRow> saved(ReturnLocator at) {
-    return request.tx().draftReturns().of(request.partnership(), at.of(opened.row().id()));
+    return request
+        .tx()
+        .repository(DraftReturnRepository.class)
+        .of(request.partnership(), at.of(opened.row().id()));
   }
 
   private ReturnView.Saved toSavedAnswer(DraftAnswerRow row) {

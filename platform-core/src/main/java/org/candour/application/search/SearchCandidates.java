@@ -61,7 +61,11 @@ public record SearchCandidates(RequestContext request) {
 
   /** The ids of the cases on which one of the user's own notes matches. */
   public Set<String> casesWithOwnNote(Predicate<String> matcher) {
-    return request.tx().search().notesBy(request.partnership(), request.person()).stream()
+    return request
+        .tx()
+        .repository(SearchRepository.class)
+        .notesBy(request.partnership(), request.person())
+        .stream()
         .filter(note -> matcher.test(note.content().utf8()))
         .map(OwnNoteRow::subject)
         .collect(Collectors.toSet());
@@ -69,7 +73,8 @@ public record SearchCandidates(RequestContext request) {
 
   /** The meetings whose minutes or file names may match, the newest first. */
   public List<MeetingRow> meetings(Predicate<String> matcher) {
-    List<MinutesTextRow> drafts = request.tx().search().draftMinutes(request.partnership());
+    List<MinutesTextRow> drafts =
+        request.tx().repository(SearchRepository.class).draftMinutes(request.partnership());
     List<MeetingRow> meetings = new ArrayList<>();
     for (String body : readableBodies()) {
       Stream<String> inDrafts =

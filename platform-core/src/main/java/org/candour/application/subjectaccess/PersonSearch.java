@@ -14,6 +14,7 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.search.Batches;
 import org.candour.application.search.MeetingContent;
 import org.candour.application.search.SearchCandidates;
+import org.candour.application.search.SearchRepository;
 import org.candour.application.search.SearchableText;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseRow;
@@ -138,11 +139,19 @@ record PersonSearch(BusinessUnitReader reader, PersonQuery query) {
     Map<String, String> names = request.data().names();
     return new SubjectAccessResults(
         results,
-        request.tx().search().otherNoteAuthors(partnership, scope).stream()
+        request
+            .tx()
+            .repository(SearchRepository.class)
+            .otherNoteAuthors(partnership, scope)
+            .stream()
             .map(author -> names.getOrDefault(author.value(), author.value()))
             .sorted(NameComparator.UK)
             .toList(),
-        request.tx().search().agenciesWithDrafts(partnership, scope).stream()
+        request
+            .tx()
+            .repository(SearchRepository.class)
+            .agenciesWithDrafts(partnership, scope)
+            .stream()
             .map(request.caller().framework().register()::agencyName)
             .sorted(NameComparator.UK)
             .toList());

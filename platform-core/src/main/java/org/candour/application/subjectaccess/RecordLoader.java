@@ -20,6 +20,7 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.search.MeetingContent;
 import org.candour.application.store.CaseMeetingRow;
 import org.candour.application.store.MeetingRow;
+import org.candour.application.store.notes.NoteRepository;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
@@ -235,7 +236,11 @@ record RecordLoader(RequestContext request) {
   }
 
   private List<RecordSection> ownNotes(String caseId) {
-    return request.tx().ownNotes().of(request.partnership(), caseId, request.person()).stream()
+    return request
+        .tx()
+        .repository(NoteRepository.class)
+        .of(request.partnership(), caseId, request.person())
+        .stream()
         .map(
             note ->
                 new RecordSection(

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.crypto.AesGcmCipher;
 import org.candour.application.crypto.PartnershipKeys;
-import org.candour.application.store.changes.WebhookRow;
+import org.candour.application.store.webhooks.WebhookRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.mail.OutboxRepository;
+import org.candour.application.mail.OutboxRow;
 import org.candour.application.request.CommandContext;
 import org.candour.application.store.Ids;
-import org.candour.application.store.changes.WebhookRow;
-import org.candour.application.store.mail.OutboxRow;
+import org.candour.application.store.webhooks.WebhookRow;
 import org.candour.domain.journal.ChangeKind;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.Engine;
@@ -33,7 +34,7 @@ public record WebhookEnqueuer(
     List<OutboxRow> rows =
         change.data().webhooks().stream().flatMap(webhookRow -> rows(webhookRow, entries)).toList();
     if (!rows.isEmpty()) {
-      change.tx().outbox().put(change.partnership(), rows);
+      change.tx().repository(OutboxRepository.class).put(change.partnership(), rows);
     }
   }
 

@@ -9,14 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.crypto.PartnershipKeys;
 import org.candour.application.mail.OutboxDelivery;
+import org.candour.application.mail.OutboxRepository;
+import org.candour.application.mail.OutboxRow;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Store;
-import org.candour.application.store.changes.WebhookRow;
-import org.candour.application.store.mail.OutboxRow;
-import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.admin.SandboxId;
+import org.candour.application.store.webhooks.WebhookRepository;
+import org.candour.application.store.webhooks.WebhookRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
 
@@ -76,7 +78,8 @@ public class WebhookOutbox {
             return Optional.<Optional<WebhookMessage>>empty();
           }
           Optional<OutboxRow> row =
-              tx.outbox().claimWebhookDelivery(partnership, now, now.plus(OutboxDelivery.CLAIM));
+              tx.repository(OutboxRepository.class)
+                  .claimWebhookDelivery(partnership, now, now.plus(OutboxDelivery.CLAIM));
           return row.isEmpty()
               ? Optional.<Optional<WebhookMessage>>empty()
               : Optional.of(
@@ -92,7 +95,7 @@ public class WebhookOutbox {
   private Optional<WebhookMessage> render(
       OutboxRow row, PartnershipData data, PartnershipId partnership, Store.Tx tx, Instant now) {
     Optional<WebhookRow> callback =
-        tx.webhooks().all(partnership).stream()
+        tx.repository(WebhookRepository.class).all(partnership).stream()
             .filter(webhookRow -> webhookRow.id().equals(row.callback()))
             .findFirst();
     Optional<RecordedChange> told =
@@ -102,9 +105,10 @@ public class WebhookOutbox {
             webhookRow ->
                 new WebhookCipher(keys, partnership, webhookRow.id()).decrypt(webhookRow, now));
     if (told.isEmpty()) {
-      tx.outbox().end(partnership, List.of(row.id()), OutboxRow.State.DROPPED, "", now);
+      tx.repository(OutboxRepository.class)
+          .end(partnership, List.of(row.id()), OutboxRow.State.DROPPED, "", now);
     } else if (opened.isEmpty()) {
-      tx.outbox()
+      tx.repository(OutboxRepository.class)
           .end(partnership, List.of(row.id()), OutboxRow.State.FAILED, WebhookFailure.SEALED, now);
     }
     return told.flatMap(
@@ -170,7 +174,8 @@ public class WebhookOutbox {
             next ->
                 store.inTransactionWithRetry(
                     tx -> {
-                      tx.outbox().pause(partnership, change.callback(), next);
+                      tx.repository(OutboxRepository.class)
+                          .pause(partnership, change.callback(), next);
                       return next;
                     }));
   }

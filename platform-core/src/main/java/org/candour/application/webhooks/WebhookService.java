@@ -15,6 +15,8 @@ import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.command.WebhookCommand;
 import org.candour.application.crypto.PartnershipKeys;
+import org.candour.application.mail.OutboxRepository;
+import org.candour.application.mail.OutboxRow;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
@@ -23,9 +25,9 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
 import org.candour.application.store.Store;
-import org.candour.application.store.changes.WebhookRow;
-import org.candour.application.store.mail.OutboxRow;
-import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.admin.SandboxId;
+import org.candour.application.store.webhooks.WebhookRepository;
+import org.candour.application.store.webhooks.WebhookRow;
 import org.candour.application.webhooks.WebhooksView.NewSecret;
 import org.candour.domain.journal.ChangeKind;
 import org.candour.domain.journal.WebhookEvent.ProgramTold;
@@ -127,11 +129,17 @@ public class WebhookService {
     if (command instanceof WebhookCommand.TellProgramNoMore tellProgramNoMore) {
       WebhookRow row = find(change, tellProgramNoMore.callback());
       appendToJournal(change, row, false);
-      change.tx().webhooks().put(change.partnership(), row.endedAt(change.now()));
+      change
+          .tx()
+          .repository(WebhookRepository.class)
+          .put(change.partnership(), row.endedAt(change.now()));
       return Optional.empty();
     }
     String id = ((WebhookCommand.TellProgramAgain) command).change();
-    if (!change.tx().outbox().requeue(change.partnership(), id, change.now())) {
+    if (!change
+        .tx()
+        .repository(OutboxRepository.class)
+        .requeue(change.partnership(), id, change.now())) {
       throw refused(
           Reason.integrity("change", "This does not wait to be sent again.")
               .withRemedy("Look at the list: it may be on its way already."));
@@ -147,7 +155,8 @@ public class WebhookService {
           Reason.integrity(WebhookUrlValidator.FIELD, "Nothing leaves a sandbox.")
               .withRemedy("Set it in the partnership itself."));
     }
-    if (change.tx().webhooks().all(change.partnership()).size() >= MAX_WEBHOOKS) {
+    if (change.tx().repository(WebhookRepository.class).all(change.partnership()).size()
+        >= MAX_WEBHOOKS) {
       refuse(
           Reason.integrity(
                   WebhookUrlValidator.FIELD, "At most " + MAX_WEBHOOKS + " programs are told.")
@@ -168,7 +177,7 @@ public class WebhookService {
             change.now(),
             Optional.empty());
     appendToJournal(change, row, true);
-    change.tx().webhooks().put(change.partnership(), row);
+    change.tx().repository(WebhookRepository.class).put(change.partnership(), row);
     OutboxRow first =
         OutboxRow.of(
             Ids.next(change.now()),
@@ -178,7 +187,10 @@ public class WebhookService {
             "",
             "",
             change.now());
-    change.tx().outbox().put(change.partnership(), List.of(first.toWebhook(id)));
+    change
+        .tx()
+        .repository(OutboxRepository.class)
+        .put(change.partnership(), List.of(first.toWebhook(id)));
     return new NewSecret(id, row.server(), secret);
   }
 
@@ -204,7 +216,7 @@ public class WebhookService {
     WebhookSecret secret = WebhookSecret.generate();
     change
         .tx()
-        .webhooks()
+        .repository(WebhookRepository.class)
         .put(
             change.partnership(),
             row.withRotatedSecret(
@@ -214,7 +226,7 @@ public class WebhookService {
   }
 
   private static WebhookRow find(CommandContext change, String id) {
-    return change.tx().webhooks().all(change.partnership()).stream()
+    return change.tx().repository(WebhookRepository.class).all(change.partnership()).stream()
         .filter(webhookRow -> webhookRow.id().equals(id))
         .findFirst()
         .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("callback")));

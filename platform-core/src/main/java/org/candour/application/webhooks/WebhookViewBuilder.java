@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.application.mail.OutboxRepository;
+import org.candour.application.mail.OutboxRow;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
-import org.candour.application.store.changes.WebhookRow;
-import org.candour.application.store.mail.OutboxRow;
+import org.candour.application.store.webhooks.WebhookRepository;
+import org.candour.application.store.webhooks.WebhookRow;
 import org.candour.application.webhooks.WebhooksView.Undelivered;
 import org.candour.application.webhooks.WebhooksView.Webhook;
 import org.candour.domain.journal.ChangeKind;
@@ -20,7 +22,8 @@ record WebhookViewBuilder(RequestContext request) {
   private static final int MAX_UNDELIVERED = 200;
 
   WebhooksView view() {
-    List<WebhookRow> all = request.tx().webhooks().all(request.partnership());
+    List<WebhookRow> all =
+        request.tx().repository(WebhookRepository.class).all(request.partnership());
     Map<String, String> servers =
         all.stream().collect(Collectors.toMap(WebhookRow::id, WebhookRow::server));
     return new WebhooksView(
@@ -33,7 +36,10 @@ record WebhookViewBuilder(RequestContext request) {
   }
 
   private List<OutboxRow> undelivered() {
-    return request.tx().outbox().undeliveredWebhooks(request.partnership(), MAX_UNDELIVERED);
+    return request
+        .tx()
+        .repository(OutboxRepository.class)
+        .undeliveredWebhooks(request.partnership(), MAX_UNDELIVERED);
   }
 
   /** Returns the number of failed deliveries that need manual action. */

@@ -17,11 +17,11 @@ import org.candour.application.search.SearchCandidates;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseFilter;
 import org.candour.application.store.CaseRow;
+import org.candour.application.store.ChangedCases;
+import org.candour.application.store.DueDateRepository;
 import org.candour.application.store.DueFilter;
 import org.candour.application.store.DueItem;
 import org.candour.application.store.PageOfCases;
-import org.candour.application.store.Store;
-import org.candour.application.store.Store.ChangedCases;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -91,7 +91,7 @@ public record WorkListQueries(RequestContext request) {
     AccessScope to = to();
     DueFilter wanted =
         dueFilter(new ListRows.WorkFilter(mineOnly, ListRows.WorkFilter.Due.ALL), ownerCodes);
-    Store.DueDates due = request.tx().dueDates();
+    DueDateRepository due = request.tx().dueDates();
     long most = Math.max(ListRows.COUNT_CAP, (page + 1L) * DueItem.PAGE);
     long counted = due.countUpTo(partnership(), to, wanted, most + 1);
     return work(

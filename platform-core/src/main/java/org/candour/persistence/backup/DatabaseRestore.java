@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.candour.application.store.Ids;
-import org.candour.application.store.opening.RestoreRepository.Restore;
+import org.candour.application.store.admin.RestoreRepository.Restore;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.persistence.AuditTrailCheckCommand;

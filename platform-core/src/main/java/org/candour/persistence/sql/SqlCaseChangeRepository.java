@@ -9,19 +9,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseChangeRepository;
 import org.candour.application.store.CaseRow;
-import org.candour.application.store.Store;
-import org.candour.application.store.Store.ChangedCases;
-import org.candour.application.store.changes.WebhookRepository;
-import org.candour.application.store.changes.WebhookRow;
-import org.candour.application.store.changes.WebhookRow.Earlier;
+import org.candour.application.store.ChangedCases;
+import org.candour.application.store.webhooks.WebhookRepository;
+import org.candour.application.store.webhooks.WebhookRow;
+import org.candour.application.store.webhooks.WebhookRow.Earlier;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 
 /** The JDBC repository for the case change feed and for webhook subscriptions. */
-public record SqlCaseChangeRepository(Sql sql) implements Store.CaseChanges, WebhookRepository {
+public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository, WebhookRepository {
   private static final int BATCH_SIZE = 500;
 
   /**

@@ -15,15 +15,15 @@ import java.util.Set;
 import org.candour.application.store.AccessRequestRow;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseAccessProjection;
+import org.candour.application.store.CasePartyRepository;
 import org.candour.application.store.PartyRow;
-import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.AsciiKeys;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.jspecify.annotations.Nullable;
 
-public record SqlCasePartyRepository(Sql sql) implements Store.Parties {
+public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
   private static final String WHERE_CASE = " where partnership = ? and case_id = ?";
 
   @Override

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseFilter;
+import org.candour.application.store.CaseRepository;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.DueRow;
 import org.candour.application.store.PageOfCases;
-import org.candour.application.store.Store;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.AsciiKeys;
@@ -27,7 +27,7 @@ import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
-public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implements Store.Cases {
+public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implements CaseRepository {
   /** The number of digest bytes stored, enough to tell apart the row sets of one case. */
   private static final int DIGEST_BYTES = 8;
 

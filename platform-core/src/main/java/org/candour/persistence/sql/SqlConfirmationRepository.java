@@ -2,14 +2,14 @@ package org.candour.persistence.sql;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.store.Store;
+import org.candour.application.store.ConfirmationRepository;
 import org.candour.application.store.UnconfirmedAttendanceRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.SqlTimestamps;
 
 /** The JDBC repository for meeting records that attendees have not yet confirmed. */
-public record SqlConfirmationRepository(Sql sql) implements Store.Confirmations {
+public record SqlConfirmationRepository(Sql sql) implements ConfirmationRepository {
   @Override
   public void replace(
       PartnershipId partnership, String caseId, List<UnconfirmedAttendanceRow> rows) {

@@ -7,15 +7,15 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.store.AccessScope;
+import org.candour.application.store.DueDateRepository;
 import org.candour.application.store.DueFilter;
 import org.candour.application.store.DueItem;
 import org.candour.application.store.DueRow;
-import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.OptionalKeyColumns;
 import org.candour.persistence.jpa.SqlTimestamps;
 
-public record SqlDueDateRepository(Sql sql) implements Store.DueDates {
+public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
   private static final String COLUMNS =
       "due (partnership, subject, line, review, rule, step, owes, rung, occurrence, due_at, state)";
 

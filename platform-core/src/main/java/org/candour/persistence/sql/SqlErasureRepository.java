@@ -2,7 +2,7 @@ package org.candour.persistence.sql;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.store.ErasureRepository;
+import org.candour.application.store.erasure.ErasureRepository;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.application.store.returns.ReturnKey;

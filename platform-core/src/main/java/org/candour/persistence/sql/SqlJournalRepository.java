@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.application.store.Store;
+import org.candour.application.store.JournalRepository;
 import org.candour.application.store.StoredEntry;
 import org.candour.application.store.StoredValue;
 import org.candour.domain.tenancy.PartnershipId;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The JDBC repository for journals. The primary key resolves concurrent appends: the second writer
  * of a sequence number gets a duplicate key error.
  */
-public final class SqlJournalRepository implements Store.Journals {
+public final class SqlJournalRepository implements JournalRepository {
   private static final String ENTRIES =
       "select s.kind as subject_kind, e.subject, e.place, e.kind, e.format, e.happened_from,"
           + " e.happened_day, e.recorded, e.person, e.framework, e.calendar, e.content,"

@@ -3,9 +3,9 @@ package org.candour.persistence.sql;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.store.Store;
+import org.candour.application.store.LeaseRepository;
 
-public record SqlLeaseRepository(Sql sql) implements Store.Leases {
+public record SqlLeaseRepository(Sql sql) implements LeaseRepository {
 
   @Override
   public boolean tryLease(String name, String holder, Duration length) {

@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseMeetingRow;
 import org.candour.application.store.MeetingItemRow;
+import org.candour.application.store.MeetingRepository;
 import org.candour.application.store.MeetingRow;
-import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.persistence.jpa.AsciiKeys;
 import org.candour.persistence.jpa.SqlTimestamps;
 
-public record SqlMeetingRepository(Sql sql) implements Store.Meetings {
+public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
 
   @Override
   public void upsert(PartnershipId partnership, MeetingRow meeting) {

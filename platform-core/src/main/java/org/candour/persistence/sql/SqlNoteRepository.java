@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.store.AccessScope;
-import org.candour.application.store.NoteRepository;
+import org.candour.application.store.notes.NoteRepository;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.application.store.notes.OwnTaskItem;
 import org.candour.domain.tenancy.PartnershipId;

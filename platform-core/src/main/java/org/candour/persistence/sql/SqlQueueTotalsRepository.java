@@ -2,13 +2,13 @@ package org.candour.persistence.sql;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.application.store.Store;
+import org.candour.application.store.QueueTotalsRepository;
 
 /**
  * Counts waiting and failed work across partnerships, using each table's (partnership, state)
  * index.
  */
-public record SqlQueueTotalsRepository(Sql sql) implements Store.Totals {
+public record SqlQueueTotalsRepository(Sql sql) implements QueueTotalsRepository {
 
   @Override
   public Map<String, Long> waiting() {

@@ -3,14 +3,14 @@ package org.candour.persistence.sql;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.store.Store;
+import org.candour.application.store.RateLimitRepository;
 import org.candour.proof.ByteString;
 
 /**
  * Token buckets for rate limits. Each is stored as the time at which it will be full again, by the
  * database clock.
  */
-public record SqlRateLimitRepository(Sql sql) implements Store.Asked {
+public record SqlRateLimitRepository(Sql sql) implements RateLimitRepository {
 
   @Override
   public Optional<Duration> take(ByteString bucket, int capacity, Duration refillInterval) {

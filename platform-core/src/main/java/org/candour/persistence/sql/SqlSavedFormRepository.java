@@ -4,15 +4,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.store.SavedFormRow;
-import org.candour.application.store.Store;
+import org.candour.application.auth.SavedFormRepository;
+import org.candour.application.auth.SavedFormRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.AsciiKeys;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 
-public record SqlSavedFormRepository(Sql sql) implements Store.KeptForms {
+public record SqlSavedFormRepository(Sql sql) implements SavedFormRepository {
 
   @Override
   public void save(PartnershipId partnership, SavedFormRow form) {

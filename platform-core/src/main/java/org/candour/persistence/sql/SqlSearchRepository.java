@@ -2,8 +2,8 @@ package org.candour.persistence.sql;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.application.search.SearchRepository;
 import org.candour.application.store.AccessScope;
-import org.candour.application.store.SearchRepository;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.domain.tenancy.PartnershipId;

@@ -6,13 +6,13 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.store.SessionRow;
-import org.candour.application.store.Store;
+import org.candour.application.auth.SessionRepository;
+import org.candour.application.auth.SessionRow;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 
-public record SqlSessionRepository(Sql sql) implements Store.Sessions {
+public record SqlSessionRepository(Sql sql) implements SessionRepository {
 
   @Override
   public void begin(SessionRow session) {

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.store.Store;
+import org.candour.application.audittrail.TreeHeadRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
@@ -20,7 +20,7 @@ import org.candour.proof.TreeHead;
 import org.candour.proof.VerificationKey;
 
 /** The JDBC repository for signed tree heads and their leaves. */
-public record SqlTreeHeadRepository(Sql sql) implements Store.Heads {
+public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
   private static final String LEAF =
       "head_leaf (partnership, counter, kind, id, place, hash, entries)";
 

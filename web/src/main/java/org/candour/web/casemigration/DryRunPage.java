@@ -2,8 +2,8 @@ package org.candour.web.casemigration;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.application.casemigration.DryRunRepository.TrialRow;
 import org.candour.application.casemigration.DryRunView;
-import org.candour.application.store.moves.DryRunRepository.TrialRow;
 import org.candour.domain.time.AtInstant;
 
 /**

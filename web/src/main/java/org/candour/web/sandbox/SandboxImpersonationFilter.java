@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.admin.sandbox.SandboxService;
 import org.candour.application.admin.sandbox.SandboxState;
-import org.candour.application.store.opening.SandboxId;
+import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.PageCallerResolver;

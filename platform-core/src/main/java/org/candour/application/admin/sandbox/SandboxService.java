@@ -30,9 +30,10 @@ import org.candour.application.store.PersonRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredFramework;
-import org.candour.application.store.opening.SandboxId;
-import org.candour.application.store.opening.SandboxPolicyRef;
-import org.candour.application.store.opening.SandboxRow;
+import org.candour.application.store.admin.SandboxId;
+import org.candour.application.store.admin.SandboxPolicyRef;
+import org.candour.application.store.admin.SandboxRepository;
+import org.candour.application.store.admin.SandboxRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
@@ -88,7 +89,7 @@ public class SandboxService {
   /** Returns the partnership's open sandbox, if any. */
   public Optional<SandboxRow> of(PartnershipId partnership) {
     return store
-        .inTransactionWithRetry(tx -> tx.sandboxes().newest(partnership))
+        .inTransactionWithRetry(tx -> tx.repository(SandboxRepository.class).newest(partnership))
         .filter(sandboxRow -> !sandboxRow.closed());
   }
 
@@ -158,7 +159,7 @@ public class SandboxService {
     PersonId runner = appointDemoUsers(sandbox, framework);
     store.inTransactionWithRetry(
         tx -> {
-          tx.sandboxes().actAs(sandbox, caller.who().person(), runner);
+          tx.repository(SandboxRepository.class).actAs(sandbox, caller.who().person(), runner);
           return sandbox;
         });
     recurringDuties.rebuild(sandbox);
@@ -166,14 +167,16 @@ public class SandboxService {
   }
 
   private PartnershipId provision(Store.Tx tx, PartnershipId partnership, PolicySource tried) {
-    int number = tx.sandboxes().newest(partnership).map(SandboxRow::number).orElse(0) + 1;
+    int number =
+        tx.repository(SandboxRepository.class).newest(partnership).map(SandboxRow::number).orElse(0)
+            + 1;
     PartnershipId sandbox = SandboxId.of(partnership, number);
     Instant now = Clocks.now(clock);
     ByteString text = texts.ofSandbox(tried.text(), sandbox, LondonTime.dayOf(now));
     List<StoredCalendar> calendars = tx.partnerships().calendars(partnership);
     TenantProvisioner.open(
         tx, sandbox, texts.framework(text), text, calendars.get(calendars.size() - 1).body(), now);
-    tx.sandboxes().begin(sandbox, partnership, number, tried.goesBy());
+    tx.repository(SandboxRepository.class).begin(sandbox, partnership, number, tried.goesBy());
     return sandbox;
   }
 
@@ -182,12 +185,15 @@ public class SandboxService {
    */
   public boolean close(Caller caller) {
     PartnershipId partnership = caller.who().partnership();
-    if (!caller.runs() || !store.inTransactionWithRetry(tx -> tx.sandboxes().close(partnership))) {
+    if (!caller.runs()
+        || !store.inTransactionWithRetry(
+            tx -> tx.repository(SandboxRepository.class).close(partnership))) {
       return false;
     }
     int newest =
         store
-            .inTransactionWithRetry(tx -> tx.sandboxes().newest(partnership))
+            .inTransactionWithRetry(
+                tx -> tx.repository(SandboxRepository.class).newest(partnership))
             .map(SandboxRow::number)
             .orElse(0);
     for (int number = 1; number <= newest; number++) {
@@ -236,7 +242,7 @@ public class SandboxService {
       return Optional.empty();
     }
     return store
-        .inTransactionWithRetry(tx -> tx.sandboxes().find(sandbox))
+        .inTransactionWithRetry(tx -> tx.repository(SandboxRepository.class).find(sandbox))
         .filter(sandboxRow -> !sandboxRow.closed())
         .filter(
             sandboxRow ->
@@ -258,7 +264,7 @@ public class SandboxService {
         sandboxRow.whose(),
         sandboxRow.goesBy(),
         Clocks.now(clock, sandbox, tx),
-        tx.sandboxes().actingAs(sandbox, person),
+        tx.repository(SandboxRepository.class).actingAs(sandbox, person),
         people);
   }
 
@@ -273,7 +279,7 @@ public class SandboxService {
             sandboxState ->
                 store.inTransactionWithRetry(
                     tx -> {
-                      tx.sandboxes().actAs(sandbox, person, plays);
+                      tx.repository(SandboxRepository.class).actAs(sandbox, person, plays);
                       return true;
                     }))
         .orElse(false);
@@ -320,7 +326,8 @@ public class SandboxService {
   }
 
   private void advanceClock(PartnershipId sandbox, Duration by) {
-    store.inTransactionWithRetry(tx -> tx.sandboxes().advanceClock(sandbox, by));
+    store.inTransactionWithRetry(
+        tx -> tx.repository(SandboxRepository.class).advanceClock(sandbox, by));
     recurringDuties.rebuild(sandbox);
   }
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.store.PersonRow;
-import org.candour.application.store.opening.SandboxPolicyRef;
+import org.candour.application.store.admin.SandboxPolicyRef;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;

@@ -1,0 +1,23 @@
+package org.candour.application.packs;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.proof.ByteString;
+
+/**
+ * A pack for a review or meeting.
+ *
+ * @param subject the id of the case or body
+ * @param about the review or meeting
+ * @param number 1 for the first pack; later ones are supplements
+ * @param laid the page-by-page layout; empty while the pack is being built
+ */
+public record PackRow(
+    String id,
+    String subject,
+    String about,
+    int number,
+    PersonId person,
+    Instant made,
+    Optional<ByteString> laid) {}

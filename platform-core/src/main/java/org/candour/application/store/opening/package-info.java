@@ -1,8 +1,0 @@
-/**
- * Repositories for tenant administration: how the operator opens and closes partnerships, and their
- * invitations and sandboxes.
- */
-@NullMarked
-package org.candour.application.store.opening;
-
-import org.jspecify.annotations.NullMarked;
