@@ -27,7 +27,7 @@ class StoredCodesTest {
         Arguments.of(
             ReadKind.class,
             "CASE TIMELINE HISTORY PAPER FILE ENTRY JOURNAL MEETING EXPORT PROOF COMPARISON"
-                + " READINGS ACCESS PEOPLE SAMPLE ACTIONS"),
+                + " READINGS ACCESS PEOPLE SAMPLE ACTIONS SEARCH SUBJECT_ACCESS"),
         Arguments.of(ActionStatus.State.class, "AGREED UNDER_WAY DONE CANNOT ACCEPTED GIVEN_UP"),
         Arguments.of(JournalSubject.Kind.class, "CASE BODY PARTNERSHIP"),
         Arguments.of(MerkleLeaf.Kind.class, "CALENDAR FRAMEWORK JOURNAL"),

@@ -31,7 +31,7 @@ class SanitisedExceptionTest {
     assertFalse(logged.contains("Larch"), logged);
     assertTrue(logged.contains("java.lang.IllegalStateException"), logged);
     assertTrue(logged.contains("SQLIntegrityConstraintViolationException"), logged);
-    assertTrue(logged.contains("FaultTest.quotes_nothing"), logged);
+    assertTrue(logged.contains("SanitisedExceptionTest.omits_input"), logged);
   }
 
   @Test

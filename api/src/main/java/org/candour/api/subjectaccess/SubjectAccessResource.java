@@ -25,9 +25,9 @@ import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.subjectaccess.Bundle;
 import org.candour.application.subjectaccess.BundlePreview;
+import org.candour.application.subjectaccess.NameRedactor;
 import org.candour.application.subjectaccess.PersonQuery;
 import org.candour.application.subjectaccess.RecordId;
-import org.candour.application.subjectaccess.Redactor;
 import org.candour.application.subjectaccess.Selection;
 import org.candour.http.BundleResponse;
 import org.candour.http.RateLimit;
@@ -105,7 +105,7 @@ public class SubjectAccessResource {
     if (redact.isEmpty()) {
       form.addError("redact", "is missing.", "Send at least one name.");
     }
-    Redactor.problemWith(redact)
+    NameRedactor.problemWith(redact)
         .ifPresent(problem -> form.addError("redact", "is not valid.", problem + "."));
     return download(who, selection(form), redact);
   }

@@ -35,7 +35,7 @@ class PackagesTest {
             .filter(found -> !found.getSimpleName().equals("package-info"))
             .collect(
                 Collectors.groupingBy(
-                    found -> found.getSimpleName().toUpperCase(Locale.ROOT),
+                    found -> found.getName().toUpperCase(Locale.ROOT),
                     Collectors.mapping(JavaClass::getName, Collectors.toList())));
     assertFalse(byName.isEmpty());
     byName.values().removeIf(names -> names.size() == 1);

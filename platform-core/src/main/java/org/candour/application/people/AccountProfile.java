@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent.AccountConfirmationRequested;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.people.WorkEmailValidator;
+import org.candour.engine.people.WorkEmailAddress;
 
 /**
  * What the identity provider says about a signed-in account, from the OIDC claims {@code name},
@@ -68,7 +68,7 @@ public record AccountProfile(Optional<String> name, Optional<String> email, Assu
       case VERIFIED ->
           email.isPresent()
               && invitedAddress.isPresent()
-              && WorkEmailValidator.same(email.get(), invitedAddress.get());
+              && WorkEmailAddress.same(email.get(), invitedAddress.get());
     };
   }
 

@@ -43,7 +43,7 @@ import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.ContactDetails;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
-import org.candour.engine.people.WorkEmailValidator;
+import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.Proposal;
 import org.candour.proof.ByteString;
 
@@ -270,7 +270,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     answers.put(PersonNamed.NAME, new Value.Text(namePerson.name()));
     namePerson
         .address()
-        .map(WorkEmailValidator::extract)
+        .map(WorkEmailAddress::extract)
         .ifPresent(
             address ->
                 answers.put(

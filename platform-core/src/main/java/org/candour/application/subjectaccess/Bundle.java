@@ -37,14 +37,14 @@ public final class Bundle {
   private final BusinessUnitReader reader;
   private final AttachmentService attachments;
   private final Selection selection;
-  private final Optional<Redactor> redactor;
+  private final Optional<NameRedactor> redactor;
   private final DocxWriter word = new DocxWriter();
 
   Bundle(
       BusinessUnitReader reader,
       AttachmentService attachments,
       Selection selection,
-      Optional<Redactor> redactor) {
+      Optional<NameRedactor> redactor) {
     this.reader = reader;
     this.attachments = attachments;
     this.selection = selection;

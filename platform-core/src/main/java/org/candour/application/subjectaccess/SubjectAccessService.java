@@ -46,8 +46,10 @@ public record SubjectAccessService(QueryRunner queries) {
    */
   public Optional<Bundle> bundle(
       TenantUser who, Selection selection, List<String> redact, AttachmentService attachments) {
-    Optional<Redactor> redactor =
-        redact.isEmpty() ? Optional.empty() : Optional.of(new Redactor(redact, selection.query()));
+    Optional<NameRedactor> redactor =
+        redact.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new NameRedactor(redact, selection.query()));
     return asBusinessUnit(
         who,
         reader -> {
@@ -110,7 +112,7 @@ public record SubjectAccessService(QueryRunner queries) {
 
   private static List<String> suggestions(Set<String> names, PersonQuery requester) {
     return names.stream()
-        .filter(name -> Redactor.problemWith(List.of(name)).isEmpty())
+        .filter(name -> NameRedactor.problemWith(List.of(name)).isEmpty())
         .filter(name -> requester.names().stream().noneMatch(PersonName.of(name)::isSameAs))
         .sorted(NameComparator.UK)
         .toList();

@@ -220,7 +220,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
     return context.isCaller(request.account())
         || callersAddress
             .flatMap(
-                own -> request.address().filter(address -> WorkEmailValidator.same(own, address)))
+                own -> request.address().filter(address -> WorkEmailAddress.same(own, address)))
             .isPresent();
   }
 

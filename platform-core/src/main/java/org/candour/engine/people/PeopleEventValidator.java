@@ -99,9 +99,9 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     }
     Value address =
         personNamed.answers().getOrDefault(PersonNamed.ADDRESS, new Value.NotKnown()).open();
-    if (address instanceof Value.Text text && !WorkEmailValidator.isValid(text.text())) {
+    if (address instanceof Value.Text text && !WorkEmailAddress.isValid(text.text())) {
       judgement.addViolation(
-          Reason.input(PersonNamed.ADDRESS, WorkEmailValidator.WRONG)
+          Reason.input(PersonNamed.ADDRESS, WorkEmailAddress.WRONG)
               .withRemedy("Copy it from a mail of theirs, without the name."));
     }
     if (!new InvitedPersonValidator(context, judgement).isInvited(personNamed.person())) {

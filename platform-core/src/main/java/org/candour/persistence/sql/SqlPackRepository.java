@@ -72,7 +72,8 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   @Override
   public List<PackCopyRow> copies(PartnershipId partnership, String pack) {
     return sql.query(
-        "select * from pack_copy where partnership = ? and pack = ? order by asked_at desc",
+        "select c.*, c.percent, c.failure from pack_copy c where partnership = ? and pack = ?"
+            + " order by asked_at desc",
         SqlPackRepository::copy,
         List.of(partnership.value(), pack));
   }

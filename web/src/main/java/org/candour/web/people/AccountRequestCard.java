@@ -6,7 +6,7 @@ import org.candour.application.people.PeopleView;
 import org.candour.application.request.Caller;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AccountRequest;
-import org.candour.engine.people.WorkEmailValidator;
+import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.text.AccountRequestWords;
 
 /**
@@ -55,7 +55,7 @@ public record AccountRequestCard(
       return "Not verified";
     }
     String address = request.address().get();
-    return invitedAddress.filter(invited -> WorkEmailValidator.same(invited, address)).isPresent()
+    return invitedAddress.filter(invited -> WorkEmailAddress.same(invited, address)).isPresent()
         ? ""
         : "Different address";
   }

@@ -2,7 +2,7 @@ package org.candour.web.people;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.engine.people.WorkEmailValidator;
+import org.candour.engine.people.WorkEmailAddress;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
@@ -19,7 +19,7 @@ record InviteeFields(FormData said) {
 
   /** Returns the email address, without any display name pasted from an email client. */
   String address() {
-    return WorkEmailValidator.extract(said.text(ADDRESS));
+    return WorkEmailAddress.extract(said.text(ADDRESS));
   }
 
   String telephone() {
@@ -30,8 +30,8 @@ record InviteeFields(FormData said) {
     List<FieldError> wrong = new ArrayList<>();
     if (address().isEmpty()) {
       wrong.add(FieldError.input(ADDRESS, "Enter their work email address"));
-    } else if (!WorkEmailValidator.isValid(address())) {
-      wrong.add(FieldError.input(ADDRESS, WorkEmailValidator.WRONG.replaceFirst("\\.$", "")));
+    } else if (!WorkEmailAddress.isValid(address())) {
+      wrong.add(FieldError.input(ADDRESS, WorkEmailAddress.WRONG.replaceFirst("\\.$", "")));
     }
     if (name().isEmpty()) {
       wrong.add(FieldError.input(NAME, "Enter their name"));

@@ -9,7 +9,7 @@ import org.candour.application.people.PeopleView;
 import org.candour.application.request.Caller;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.people.WorkEmailValidator;
+import org.candour.engine.people.WorkEmailAddress;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
@@ -59,8 +59,8 @@ record PersonNameForm(PeopleView view, Caller caller, FormData said) {
       wrong.add(FieldError.input(NAME, "Enter the person's name"));
     }
     if (!said.text(ADDRESS).isEmpty()
-        && !WorkEmailValidator.isValid(WorkEmailValidator.extract(said.text(ADDRESS)))) {
-      wrong.add(FieldError.input(ADDRESS, WorkEmailValidator.WRONG.replaceFirst("\\.$", "")));
+        && !WorkEmailAddress.isValid(WorkEmailAddress.extract(said.text(ADDRESS)))) {
+      wrong.add(FieldError.input(ADDRESS, WorkEmailAddress.WRONG.replaceFirst("\\.$", "")));
     }
     if (said.text(WHO).isEmpty()) {
       wrong.add(FieldError.input(WHO, "Enter what the sign-in calls them"));

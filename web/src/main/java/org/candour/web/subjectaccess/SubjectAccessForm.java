@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.candour.application.subjectaccess.NameRedactor;
 import org.candour.application.subjectaccess.PersonQuery;
 import org.candour.application.subjectaccess.RecordId;
-import org.candour.application.subjectaccess.Redactor;
 import org.candour.application.subjectaccess.Selection;
 import org.candour.domain.time.EventTime;
 import org.candour.web.form.DateInput;
@@ -62,7 +62,7 @@ record SubjectAccessForm(FormData fields) {
   }
 
   List<FieldError> redactionErrors() {
-    return Redactor.problemWith(namesToRedact()).stream()
+    return NameRedactor.problemWith(namesToRedact()).stream()
         .map(problem -> FieldError.input(OTHER_NAMES, problem))
         .toList();
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Redaction")
-class RedactorTest {
+class NameRedactorTest {
   private static final PersonQuery REQUESTER =
       new PersonQuery(List.of("Zoë O’Brien"), Optional.empty());
 
@@ -42,7 +42,7 @@ class RedactorTest {
           王芳            | 母亲王芳来了                     | 母亲[redacted]来了
           """)
   void replaces_a_name_however_it_is_written(String name, String text, String expected) {
-    assertThat(new Redactor(List.of(name), REQUESTER).redact(text)).isEqualTo(expected);
+    assertThat(new NameRedactor(List.of(name), REQUESTER).redact(text)).isEqualTo(expected);
   }
 
   @Test
@@ -57,7 +57,7 @@ class RedactorTest {
     assertThat(passages).hasSameSizeAs(Passage.class.getPermittedSubclasses());
 
     GeneratedPaper redacted =
-        new Redactor(List.of("Sam Reed"), REQUESTER)
+        new NameRedactor(List.of("Sam Reed"), REQUESTER)
             .redact(new GeneratedPaper("Reed", "", passages));
 
     assertThat(redacted.toString()).doesNotContain("Reed");

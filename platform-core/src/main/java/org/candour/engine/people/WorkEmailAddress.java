@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * Validates email addresses against what mail servers accept. Non-ASCII characters are allowed only
  * in the domain, because many servers reject them in the local part.
  */
-public final class WorkEmailValidator {
+public final class WorkEmailAddress {
   /** The validation message. */
   public static final String WRONG =
       "Enter an email address in the correct format, like name@example.org.";
@@ -27,7 +27,7 @@ public final class WorkEmailValidator {
    */
   private static final Pattern WITH_NAME = Pattern.compile("(?:[^<>]*<|mailto:)([^<>]*?)>?[;,.]?");
 
-  private WorkEmailValidator() {}
+  private WorkEmailAddress() {}
 
   /** Extracts the address from pasted text, removing surrounding spaces and any display name. */
   public static String extract(String typed) {

@@ -15,7 +15,7 @@ import org.candour.document.pdf.Passage;
  * <p>Each part of a name is replaced too, since records say "Sam" or "Mr Reed" more often than "Sam
  * Reed". A part is kept only within the requester's own full name, or as the month of a date.
  */
-public final class Redactor {
+public final class NameRedactor {
   /** The most names to redact from one bundle. */
   public static final int MAX_NAMES = 500;
 
@@ -27,7 +27,7 @@ public final class Redactor {
   private final Set<String> parts = new HashSet<>();
   private final List<PersonName> requester;
 
-  Redactor(List<String> names, PersonQuery requester) {
+  NameRedactor(List<String> names, PersonQuery requester) {
     this.names = names.stream().map(PersonName::of).toList();
     this.requester = requester.names().stream().filter(name -> name.words().size() > 1).toList();
     this.names.forEach(this::addParts);
