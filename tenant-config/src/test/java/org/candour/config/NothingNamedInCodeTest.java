@@ -26,6 +26,10 @@ import org.junit.jupiter.api.Test;
 @DisplayName("No Java and no template names a partnership, a body or a review type")
 class NothingNamedInCodeTest {
   private static final Pattern SOURCES = Pattern.compile(".*\\.(java|vm|html|js|css)");
+
+  /** Ids of bodies that are also everyday technical terms. Their full names are still checked. */
+  private static final Set<String> TECHNICAL_TERMS = Set.of("delivery", "assurance", "csp");
+
   private static final Pattern HUMP =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
 
@@ -37,7 +41,9 @@ class NothingNamedInCodeTest {
     List<Path> files = sources();
     assertTrue(files.size() > 100, "too few sources: " + files.size());
     for (Path file : files) {
-      String text = " " + normalise(file.getFileName() + "\n" + Files.readString(file)) + " ";
+      // In a switch, the keyword and a constant do not form a name.
+      String source = Files.readString(file).replaceAll("\\bcase (?=[A-Z_]+\\b)", "");
+      String text = " " + normalise(file.getFileName() + "\n" + source) + " ";
       names.stream()
           .filter(name -> text.contains(" " + name + " "))
           .forEach(name -> found.add(file + " names “" + name + "”"));
@@ -66,6 +72,7 @@ class NothingNamedInCodeTest {
               framework.reviews().values().stream().flatMap(r -> Stream.of(r.id(), r.name())))
           .flatMap(all -> all)
           .map(name -> normalise(name).strip())
+          .filter(name -> !TECHNICAL_TERMS.contains(name))
           .forEach(names::add);
     }
     return names;
