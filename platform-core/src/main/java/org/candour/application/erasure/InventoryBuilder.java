@@ -32,6 +32,7 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalEvent.Erasure;
+import org.candour.domain.journal.JournalEvent.StepDone;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.Step;
@@ -71,7 +72,11 @@ record InventoryBuilder(RequestContext request) {
             values(
                 entry,
                 readable,
-                field -> words.title(shown) + ": " + labels.getOrDefault(field, field)));
+                field ->
+                    words.title(shown)
+                        + agencyOf(shown)
+                        + ": "
+                        + labels.getOrDefault(field, field)));
       }
       if (!hidden.isEmpty()) {
         String label =
@@ -321,5 +326,14 @@ record InventoryBuilder(RequestContext request) {
   /** Turns "other-business" into "Other business". */
   private static String humanise(String id) {
     return id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1).replace('-', ' ');
+  }
+
+  /** Tells one agency's return from another's. */
+  private String agencyOf(JournalEntry entry) {
+    return entry.what() instanceof StepDone done
+        ? done.agency()
+            .map(agency -> " (" + FrameworkNames.agency(request.caller().framework(), agency) + ")")
+            .orElse("")
+        : "";
   }
 }

@@ -22,7 +22,8 @@ public final class NotSearched {
           DRAFT_RETURNS,
           PRIVATE_NOTES,
           OTHER_MEETING_TEXT,
-          "The partnership’s list of people");
+          "The partnership’s list of people",
+          "The words “the”, “case”, “no”, “number” and “re”, except in a name");
 
   /** By the search for a subject access request. */
   public static final List<String> BY_SUBJECT_ACCESS =

@@ -47,8 +47,6 @@ public record MeetingListPage(
         m.bodyName(),
         m.startsAt().words(m.closed()),
         base + Urls.of(m.body(), m.meeting()),
-        m.items() == 0
-            ? "Nothing on the agenda"
-            : m.items() == 1 ? "1 item" : m.items() + " items");
+        m.items() == 0 ? "No cases to show" : m.items() == 1 ? "1 item" : m.items() + " items");
   }
 }
