@@ -39,6 +39,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -77,7 +78,11 @@ record InventoryBuilder(RequestContext request) {
             values(
                 entry,
                 readable,
-                field -> words.title(shown) + ": " + labels.getOrDefault(field, field)));
+                field ->
+                    words.title(shown)
+                        + agencyOf(shown)
+                        + ": "
+                        + labels.getOrDefault(field, field)));
       }
       if (!hidden.isEmpty()) {
         String label =
@@ -339,5 +344,14 @@ record InventoryBuilder(RequestContext request) {
   /** Turns "other-business" into "Other business". */
   private static String humanise(String id) {
     return id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1).replace('-', ' ');
+  }
+
+  /** Tells one agency's return from another's. */
+  private String agencyOf(JournalEntry entry) {
+    return entry.what() instanceof StepDone done
+        ? done.agency()
+            .map(agency -> " (" + FrameworkNames.agency(request.caller().framework(), agency) + ")")
+            .orElse("")
+        : "";
   }
 }
