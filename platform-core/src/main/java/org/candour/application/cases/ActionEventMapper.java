@@ -5,32 +5,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.command.ActionCommand;
-import org.candour.application.command.CaseCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RollbackException;
-import org.candour.application.store.actions.ActionRow;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.ActionEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
 import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
-import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.assessment.Assessment;
 
-/** Maps recommendation and action commands to case events, and actions to projection rows. */
+/** Maps recommendation and action commands to case events. */
 record ActionEventMapper(CommandContext change, PartnershipData.Journal journal) {
 
-  /** Returns the events for a command, or none if it is not about actions. */
-  List<JournalEvent> eventsFor(CaseCommand command) {
+  List<JournalEvent> eventsFor(ActionCommand command) {
     if (command instanceof ActionCommand.AgreeActions agreeActions) {
       return agreed(agreeActions);
     }
@@ -47,17 +39,18 @@ record ActionEventMapper(CommandContext change, PartnershipData.Journal journal)
     if (command instanceof ActionCommand.RemindActions remindActions) {
       return List.of(new ActionsReminded(remindActions.actions()));
     }
-    return command instanceof ActionCommand.AnswerAction answerAction
-        ? List.of(
-            new ActionAnswered(
-                answerAction.action(),
-                answerAction.accepts(),
-                answerAction
-                    .text()
-                    .<Map<String, Value>>map(
-                        text -> Map.of(ActionReported.TEXT, new Value.Text(text)))
-                    .orElse(Map.of())))
-        : List.of();
+    if (command instanceof ActionCommand.AnswerAction answerAction) {
+      return List.of(
+          new ActionAnswered(
+              answerAction.action(),
+              answerAction.accepts(),
+              answerAction
+                  .text()
+                  .<Map<String, Value>>map(
+                      text -> Map.of(ActionReported.TEXT, new Value.Text(text)))
+                  .orElse(Map.of())));
+    }
+    throw new IllegalArgumentException("No events for " + command.getClass());
   }
 
   private List<JournalEvent> agreed(ActionCommand.AgreeActions agreeActions) {
@@ -102,28 +95,5 @@ record ActionEventMapper(CommandContext change, PartnershipData.Journal journal)
   /** Returns the next number. Withdrawn items keep their numbers. */
   private long nextNumber(Class<? extends JournalEvent> kind) {
     return journal.entries().stream().filter(entry -> kind.isInstance(entry.what())).count() + 1;
-  }
-
-  /** Returns whether an entry may affect the action projection of its case. */
-  static boolean affectsActions(JournalEntry entry) {
-    return entry.what() instanceof ActionEvent
-        || entry.what() instanceof CorrectionEvent.Corrected
-        || entry.what() instanceof ReviewEvent.CaseSetAside;
-  }
-
-  /** Returns the projection rows for all actions of a case. */
-  static List<ActionRow> rows(String caseId, Assessment after) {
-    return after.plan().actions().stream()
-        .map(
-            action ->
-                new ActionRow(
-                    caseId,
-                    action.action(),
-                    after.review(action.review()).map(review -> review.type().id()).orElse(""),
-                    action.agency(),
-                    action.person(),
-                    action.by(),
-                    action.state()))
-        .toList();
   }
 }

@@ -20,14 +20,35 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.StepStatus;
 
-/**
- * Maps a request to agencies to its events. They are appended together so that the new contacts are
- * notified rather than their stand-ins.
- */
+/** Maps requests and reminders to agencies to events. */
 record AgencyRequestEventMapper(
     CommandContext change, String caseId, PartnershipData.Journal journal) {
 
-  List<JournalEvent> eventsFor(AgencyCommand.AskAgencies askAgencies) {
+  List<JournalEvent> eventsFor(AgencyCommand command) {
+    if (command instanceof AgencyCommand.AskAgencies askAgencies) {
+      return request(askAgencies);
+    }
+    if (command instanceof AgencyCommand.NameAgencies nameAgencies) {
+      return List.of(new AgencyEvent.AgenciesNamed(nameAgencies.review(), nameAgencies.agencies()));
+    }
+    if (command instanceof AgencyCommand.RemindAgencies remindAgencies) {
+      return List.of(
+          new AgencyEvent.AgenciesAsked(
+              remindAgencies.review(),
+              remindAgencies.step(),
+              remindAgencies.agencies(),
+              Optional.empty(),
+              true,
+              Map.of()));
+    }
+    throw new IllegalArgumentException("No events for " + command.getClass());
+  }
+
+  /**
+   * The events are appended together, so that the new contacts are notified rather than their
+   * stand-ins.
+   */
+  private List<JournalEvent> request(AgencyCommand.AskAgencies askAgencies) {
     List<JournalEvent> all = new ArrayList<>();
     Set<String> fresh = new TreeSet<>(askAgencies.agencies());
     fresh.removeAll(alreadyAsked(askAgencies));

@@ -1,6 +1,7 @@
 package org.candour.application.cases;
 
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.request.CommandContext;
@@ -38,7 +39,9 @@ record CaseEraser(CaseCommandHandler cases) {
     new PersonalValueEraser(partnership, cases.change().tx())
         .remove(row.id(), journal.entries(), what, cases.change().now());
     CaseCommandHandler.UpdatedCase left = reloadAndReproject(row);
-    cases.enqueueWebhooks(row.id(), left.entries(), left.assessment(), entries);
+    CaseListeners.enqueueWebhooks(
+        cases.change(),
+        new CaseUpdate(row.id(), left.entries(), entries, Optional.empty(), left.assessment()));
     return left;
   }
 

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.ActionEvent;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
 import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
@@ -39,14 +39,7 @@ public record ActionValidator(
     ValidationResult judgement) {
   private static final String REASON = "reason";
 
-  /** Returns whether the event is about actions or recommendations. */
-  public static boolean handles(JournalEvent event) {
-    return event instanceof ActionEvent
-        || event instanceof Recommended
-        || event instanceof ActionsReminded;
-  }
-
-  public void validate(JournalEvent event) {
+  public void validate(ActionPlanEvent event) {
     if (event instanceof ActionReported actionReported) {
       action(actionReported.action()).ifPresent(action -> validateReport(actionReported, action));
       return;
@@ -67,6 +60,8 @@ public record ActionValidator(
       action(actionChanged.action()).ifPresent(action -> validateChange(actionChanged, action));
     } else if (event instanceof ActionAnswered actionAnswered) {
       action(actionAnswered.action()).ifPresent(action -> validateResponse(actionAnswered, action));
+    } else {
+      throw new IllegalArgumentException("No validation for " + event.getClass());
     }
   }
 

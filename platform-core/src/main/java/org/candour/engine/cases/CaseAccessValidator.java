@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AccessEvent.AccessAsked;
 import org.candour.domain.journal.AccessEvent.AccessEnded;
 import org.candour.domain.journal.AccessEvent.AccessGiven;
@@ -15,7 +16,6 @@ import org.candour.domain.journal.AccessEvent.ConflictEnded;
 import org.candour.domain.journal.AccessEvent.DeclarationsMade;
 import org.candour.domain.journal.AccessEvent.TakesPart;
 import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -33,26 +33,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   /** The longest grant of access, in days, if the framework sets no limit. */
   private static final int DEFAULT_MAX_DAYS = 366;
 
-  private static final Set<Class<? extends JournalEvent>> HANDLED_EVENTS =
-      Set.of(
-          ConflictDeclared.class,
-          ConflictEnded.class,
-          DeclarationsMade.class,
-          AccessAsked.class,
-          AccessGiven.class,
-          AccessRefused.class,
-          AnswerAgreed.class,
-          AccessEnded.class,
-          TakesPart.class,
-          TakesPartNoLonger.class);
-
-  /** Returns whether this validator handles the event. */
-  static boolean handles(JournalEvent event) {
-    return HANDLED_EVENTS.contains(event.getClass());
-  }
-
-  /** Validates the event if it is about access, and returns whether it was. */
-  boolean validateIfHandled(JournalEvent event) {
+  void validate(AccessEvent event) {
     if (event instanceof ConflictDeclared conflictDeclared) {
       validateConflictDeclared(conflictDeclared.person());
     } else if (event instanceof ConflictEnded conflictEnded) {
@@ -82,14 +63,13 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     } else if (event instanceof TakesPartNoLonger takesPartNoLonger) {
       participationValidator().validateLeave(takesPartNoLonger);
     } else {
-      return false;
+      throw new IllegalArgumentException("No validation for " + event.getClass());
     }
     if (context.authority().held().heldBy(context.proposal().by().person(), today()).isEmpty()) {
       judgement.addViolation(
           Reason.authority("You hold no post or seat in this partnership.")
               .withRemedy("Ask the business unit to record your appointment."));
     }
-    return true;
   }
 
   private ParticipationValidator participationValidator() {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
@@ -117,7 +118,7 @@ public record CaseProposalValidator(
           .flatMap(e -> caseFile.frameworks().version(e.stamp().framework()))
           .or(() -> caseFile.frameworks().on(proposal.happened().day()));
     }
-    if (CaseAccessValidator.handles(event)) {
+    if (event instanceof AccessEvent) {
       return currentFramework();
     }
     return ReviewJournalIndex.reviewOf(event)

@@ -3,6 +3,7 @@ package org.candour.engine.cases;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
@@ -54,7 +55,7 @@ final class MistakenCaseValidator {
         || event instanceof AttendanceCorrected
         || event instanceof ScrutinyNoted
         || event instanceof ChallengeAnswered
-        || CaseAccessValidator.handles(event);
+        || event instanceof AccessEvent;
   }
 
   private static void setAside(

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
@@ -23,7 +24,18 @@ import org.candour.engine.validation.ValidationResult;
 public final class ScrutinyValidator {
   private ScrutinyValidator() {}
 
-  static void validateNote(
+  static void validate(
+      ScrutinyEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    if (event instanceof ScrutinyNoted scrutinyNoted) {
+      validateNote(scrutinyNoted, context, judgement);
+    } else if (event instanceof ChallengeAnswered challengeAnswered) {
+      validateAnswer(challengeAnswered, context, caseFile, judgement);
+    } else {
+      throw new IllegalArgumentException("No validation for " + event.getClass());
+    }
+  }
+
+  private static void validateNote(
       ScrutinyNoted scrutinyNoted, CaseContext context, ValidationResult judgement) {
     if (!context.isScrutineer()) {
       judgement.addViolation(
@@ -33,7 +45,7 @@ public final class ScrutinyValidator {
     requireText(scrutinyNoted.answers(), "Say what you observed, challenge or found.", judgement);
   }
 
-  static void validateAnswer(
+  private static void validateAnswer(
       ChallengeAnswered challengeAnswered,
       CaseContext context,
       CaseFile caseFile,

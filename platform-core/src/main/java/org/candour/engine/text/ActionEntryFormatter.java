@@ -3,73 +3,56 @@ package org.candour.engine.text;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
 import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.time.LondonTime;
 
-/**
- * Describes entries about recommendations and actions.
- *
- * @param steps maps a review and step id to the step's name
- */
-record ActionEntryFormatter(Framework framework, BinaryOperator<String> steps) {
-
-  Map<Class<?>, Function<JournalEvent, EntryText>> formatters() {
-    return Map.of(
-        Recommended.class,
-        event -> {
-          Recommended recommended = (Recommended) event;
-          return EntryText.of(
-              "Recommendation " + number(recommended.recommendation()),
-              origin(recommended.review(), recommended.step()));
-        },
-        ActionAgreed.class,
-        event -> agreed((ActionAgreed) event),
-        ActionReported.class,
-        event -> {
-          ActionReported actionReported = (ActionReported) event;
-          return EntryText.of(
-              "Action "
-                  + number(actionReported.action())
-                  + " "
-                  + progressText(actionReported.progress()));
-        },
-        ActionsReminded.class,
-        event ->
-            EntryText.of(
-                "Reminded of action "
-                    + ((ActionsReminded) event)
-                        .actions().stream()
-                            .map(ActionEntryFormatter::number)
-                            .sorted(Comparator.comparing(Integer::valueOf))
-                            .collect(Collectors.joining(", "))),
-        ActionChanged.class,
-        event -> {
-          ActionChanged actionChanged = (ActionChanged) event;
-          return EntryText.of(
-              "Action " + number(actionChanged.action()) + " changed",
-              ownerAndDeadline(actionChanged.agency(), actionChanged.by()));
-        },
-        ActionAnswered.class,
-        event -> {
-          ActionAnswered actionAnswered = (ActionAnswered) event;
-          return EntryText.of(
-              "Action "
-                  + number(actionAnswered.action())
-                  + (actionAnswered.accepted() ? " accepted" : " open again"));
-        });
+/** Describes entries about recommendations and actions. */
+record ActionEntryFormatter(CaseNames names) {
+  EntryText text(ActionPlanEvent event) {
+    if (event instanceof Recommended recommended) {
+      return EntryText.of(
+          "Recommendation " + number(recommended.recommendation()),
+          origin(recommended.review(), recommended.step()));
+    }
+    if (event instanceof ActionAgreed actionAgreed) {
+      return agreed(actionAgreed);
+    }
+    if (event instanceof ActionReported actionReported) {
+      return EntryText.of(
+          "Action "
+              + number(actionReported.action())
+              + " "
+              + progressText(actionReported.progress()));
+    }
+    if (event instanceof ActionsReminded actionsReminded) {
+      return EntryText.of(
+          "Reminded of action "
+              + actionsReminded.actions().stream()
+                  .map(ActionEntryFormatter::number)
+                  .sorted(Comparator.comparing(Integer::valueOf))
+                  .collect(Collectors.joining(", ")));
+    }
+    if (event instanceof ActionChanged actionChanged) {
+      return EntryText.of(
+          "Action " + number(actionChanged.action()) + " changed",
+          ownerAndDeadline(actionChanged.agency(), actionChanged.by()));
+    }
+    if (event instanceof ActionAnswered actionAnswered) {
+      return EntryText.of(
+          "Action "
+              + number(actionAnswered.action())
+              + (actionAnswered.accepted() ? " accepted" : " open again"));
+    }
+    return EntryText.GENERIC;
   }
 
   private EntryText agreed(ActionAgreed actionAgreed) {
@@ -90,11 +73,11 @@ record ActionEntryFormatter(Framework framework, BinaryOperator<String> steps) {
   }
 
   private String ownerAndDeadline(String agency, LocalDate by) {
-    return FrameworkNames.agency(framework, agency) + ", by " + LondonTime.format(by) + ".";
+    return FrameworkNames.agency(names.framework(), agency) + ", by " + LondonTime.format(by) + ".";
   }
 
   private String[] origin(String review, Optional<String> step) {
-    return step.map(stepId -> "From: " + steps.apply(review, stepId) + ".").stream()
+    return step.map(stepId -> "From: " + names.step(review, stepId) + ".").stream()
         .toArray(String[]::new);
   }
 

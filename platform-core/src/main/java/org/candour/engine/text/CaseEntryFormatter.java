@@ -56,13 +56,12 @@ public record CaseEntryFormatter(
         new CorrectedEntry(entry, history).describeCorrections(framework));
   }
 
-  private CaseEventFormatter eventFormatter() {
-    return new CaseEventFormatter(framework, assessment, Optional.empty(), people);
+  private CaseNames names(Optional<Framework> entryFramework) {
+    return new CaseNames(framework, assessment, entryFramework, people);
   }
 
   private EntryText text(JournalEntry entry) {
-    return new CaseEventFormatter(framework, assessment, frameworkOf(entry), people)
-        .text(entry.what());
+    return CaseEventFormatter.text(entry.what(), names(frameworkOf(entry)));
   }
 
   private Optional<Framework> frameworkOf(JournalEntry entry) {
@@ -76,17 +75,17 @@ public record CaseEntryFormatter(
 
   /** Returns a step's name. */
   public String step(String review, String step) {
-    return eventFormatter().step(review, step);
+    return names(Optional.empty()).step(review, step);
   }
 
   /** Returns the label of a step's option, outcome or answer. */
   public String choice(String review, String step, String id) {
-    return eventFormatter().choice(review, step, id);
+    return names(Optional.empty()).choice(review, step, id);
   }
 
   /** Summarises votes, such as "5 for, 1 against, 0 abstained". */
   public static String votes(List<Vote> votes) {
-    return CaseEventFormatter.voteSummary(votes);
+    return DecisionEntryFormatter.voteSummary(votes);
   }
 
   /** Formats a case fact. Some facts answer a question asked only in one of the case's reviews. */

@@ -1,0 +1,12 @@
+package org.candour.application.cases;
+
+import org.candour.application.request.CommandContext;
+
+/**
+ * Reacts to new entries in a case. It runs in the transaction that appends them, so its writes
+ * commit or roll back with them.
+ */
+@FunctionalInterface
+interface CaseListener {
+  void onAppend(CommandContext change, CaseUpdate update);
+}

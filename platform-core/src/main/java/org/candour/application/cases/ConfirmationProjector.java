@@ -1,0 +1,39 @@
+package org.candour.application.cases;
+
+import java.util.List;
+import org.candour.application.request.CommandContext;
+import org.candour.application.store.UnconfirmedAttendanceRow;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.Engine;
+
+/** Keeps the projection of who has yet to confirm a meeting's record up to date. */
+final class ConfirmationProjector implements CaseListener {
+  @Override
+  public void onAppend(CommandContext change, CaseUpdate update) {
+    if (update.appended().stream().anyMatch(ConfirmationProjector::affectsConfirmations)) {
+      change.tx().confirmations().replace(change.partnership(), update.caseId(), rows(update));
+    }
+  }
+
+  /** Returns whether the entry may change who has to confirm a meeting's record. */
+  private static boolean affectsConfirmations(JournalEntry entry) {
+    return entry.what().basedOnSitting().isPresent()
+        || entry.what() instanceof RecordAnswered
+        || entry.what() instanceof CorrectionEvent.Corrected;
+  }
+
+  private static List<UnconfirmedAttendanceRow> rows(CaseUpdate update) {
+    return Engine.unconfirmedAttendances(update.journal()).stream()
+        .map(
+            attendance ->
+                new UnconfirmedAttendanceRow(
+                    update.caseId(),
+                    attendance.person(),
+                    attendance.place(),
+                    attendance.at(),
+                    attendance.waits()))
+        .toList();
+  }
+}

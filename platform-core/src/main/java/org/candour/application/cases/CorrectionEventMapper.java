@@ -1,0 +1,51 @@
+package org.candour.application.cases;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.command.CorrectionCommand;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.engine.validation.KnownEntry;
+
+/** Maps corrections and responses to a meeting's record to events. */
+record CorrectionEventMapper(CommandContext change, PartnershipData.Journal journal) {
+  JournalEvent eventFor(CorrectionCommand command) {
+    if (command instanceof CorrectionCommand.AnswerRecord answerRecord) {
+      return new CorrectionEvent.RecordAnswered(
+          answerRecord.place(),
+          answer(answerRecord),
+          answerRecord.text().map(ScrutinyEventMapper::text).orElse(Map.of()));
+    }
+    if (command instanceof CorrectionCommand.Correct correct) {
+      return new CorrectionEvent.Corrected(
+          correct.place(), correct.field(), Map.of(correct.field(), correct.value()));
+    }
+    throw new IllegalArgumentException("No events for " + command.getClass());
+  }
+
+  /**
+   * Treats "right" as a confirmation when the chair or the business unit says it of a record that
+   * awaits confirmation.
+   */
+  private RecordAnswered.Answer answer(CorrectionCommand.AnswerRecord answerRecord) {
+    boolean confirms =
+        answerRecord.answer() == RecordAnswered.Answer.RIGHT
+            && KnownEntry.upTo(Instant.MAX, journal.entries()).stream()
+                .filter(
+                    known -> known.place() == answerRecord.place() && known.awaitsConfirmation())
+                .anyMatch(
+                    known ->
+                        change.caller().runs()
+                            || known
+                                .what()
+                                .basedOnSitting()
+                                .flatMap(Sitting::chair)
+                                .equals(Optional.of(change.person())));
+    return confirms ? RecordAnswered.Answer.CONFIRMED : answerRecord.answer();
+  }
+}

@@ -1,0 +1,55 @@
+package org.candour.application.cases;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
+
+/** Maps referrals and commands on reviews and facts to events. */
+record ReviewEventMapper(CommandContext change, PartnershipData.Journal journal) {
+  List<JournalEvent> eventsFor(ReviewCommand command) {
+    if (command instanceof ReviewCommand.OpenReview openReview) {
+      return opened(openReview);
+    }
+    if (command instanceof ReviewCommand.RecordFacts recordFacts) {
+      return List.of(new ReviewEvent.FactsRecorded(recordFacts.facts()));
+    }
+    if (command instanceof ReviewCommand.SetAside setAside) {
+      return List.of(new SetAsideEventMapper(change).of(setAside));
+    }
+    throw new IllegalArgumentException("No events for " + command.getClass());
+  }
+
+  private List<JournalEvent> opened(ReviewCommand.OpenReview openReview) {
+    List<JournalEvent> events = new ArrayList<>();
+    if (!openReview.facts().isEmpty()) {
+      events.add(new ReviewEvent.FactsRecorded(openReview.facts()));
+    }
+    long reviews =
+        journal.entries().stream()
+            .filter(e -> e.what() instanceof ReviewEvent.ReviewOpened)
+            .count();
+    events.add(
+        new ReviewEvent.ReviewOpened(
+            "review-" + (reviews + 1),
+            openReview.type(),
+            openReview.agency(),
+            openReview.answers()));
+    return events;
+  }
+
+  static List<JournalEvent> referralEvents(ReferralCommand.Refer refer) {
+    List<JournalEvent> events = new ArrayList<>();
+    events.add(new ReviewEvent.CaseOpened(""));
+    if (!refer.facts().isEmpty()) {
+      events.add(new ReviewEvent.FactsRecorded(refer.facts()));
+    }
+    events.add(
+        new ReviewEvent.ReviewOpened("review-1", refer.type(), refer.agency(), refer.answers()));
+    return events;
+  }
+}

@@ -1,0 +1,71 @@
+package org.candour.engine.cases;
+
+import java.util.Set;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
+import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.participants.AgencyRequestValidator;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates requests to agencies. */
+final class AgencyEventValidator {
+  private AgencyEventValidator() {}
+
+  static void validate(AgencyEvent event, CaseContext context, ValidationResult judgement) {
+    if (event instanceof AgenciesNamed agenciesNamed) {
+      validateAgenciesNamed(agenciesNamed, context, judgement);
+    } else if (event instanceof AgenciesAsked agenciesAsked) {
+      validateAgenciesAsked(agenciesAsked, context, judgement);
+    } else {
+      throw new IllegalArgumentException("No validation for " + event.getClass());
+    }
+  }
+
+  private static void validateAgenciesNamed(
+      AgenciesNamed agenciesNamed, CaseContext context, ValidationResult judgement) {
+    if (agenciesNamed.review().equals(ReviewType.OF_CASE)) {
+      judgement.addViolation(
+          Reason.input("review", "Agencies are asked in a review. Say which one it is."));
+    } else {
+      context
+          .review(agenciesNamed.review(), judgement)
+          .flatMap(ReviewStatus::closed)
+          .ifPresent(closed -> judgement.addViolation(closed.reason("Naming agencies")));
+    }
+    if (!context.isBusinessUnit()) {
+      judgement.addViolation(
+          Reason.authority("The business unit names the agencies that are asked.")
+              .withRemedy("Ask the business unit to add the agency."));
+    }
+    if (agenciesNamed.agencies().isEmpty()) {
+      judgement.addViolation(Reason.input("agencies", "Name at least one agency."));
+    }
+    Set<String> known = context.framework().agencies().keySet();
+    agenciesNamed.agencies().stream()
+        .filter(a -> !known.contains(a))
+        .forEach(
+            a ->
+                judgement.addViolation(CaseEventValidator.unknown(a, "agencies", known, "agency")));
+  }
+
+  private static void validateAgenciesAsked(
+      AgenciesAsked agenciesAsked, CaseContext context, ValidationResult judgement) {
+    context
+        .review(agenciesAsked.review(), judgement)
+        .flatMap(
+            review -> context.step(review, agenciesAsked.step(), Step.Obligation.class, judgement))
+        .ifPresent(
+            standing ->
+                new AgencyRequestValidator(
+                        context.authority(),
+                        context.framework(),
+                        context.assessment().facts(),
+                        context.proposal(),
+                        judgement)
+                    .validate(agenciesAsked, standing));
+  }
+}

@@ -1,0 +1,64 @@
+package org.candour.engine.cases;
+
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
+import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates decisions, endorsements and disagreements. */
+final class DecisionEventValidator {
+  private DecisionEventValidator() {}
+
+  static void validate(
+      DecisionEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    if (event instanceof DecisionMade decisionMade) {
+      DecisionValidator.validate(decisionMade, context, caseFile, judgement);
+    } else if (event instanceof EndorsementGiven endorsementGiven) {
+      EndorsementValidator.validate(endorsementGiven, context, caseFile, judgement);
+    } else if (event instanceof DisagreementRaised disagreementRaised) {
+      DisagreementValidator.raised(disagreementRaised, context, judgement);
+    } else if (event instanceof DisagreementEscalated disagreementEscalated) {
+      DisagreementValidator.escalated(disagreementEscalated, context, judgement);
+    } else if (event instanceof DisagreementSettled disagreementSettled) {
+      DisagreementValidator.settled(disagreementSettled, context, caseFile, judgement);
+    } else if (event instanceof AttendanceCorrected attendanceCorrected) {
+      validateAttendanceCorrection(attendanceCorrected, context, caseFile, judgement);
+    } else if (event instanceof Agreed agreed) {
+      AgreementValidator.validate(agreed, context, caseFile, judgement);
+    } else {
+      throw new IllegalArgumentException("No validation for " + event.getClass());
+    }
+  }
+
+  /**
+   * This event accompanies a correction in the body's journal, which is where permission is
+   * checked.
+   */
+  private static void validateAttendanceCorrection(
+      AttendanceCorrected attendanceCorrected,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult judgement) {
+    boolean rests =
+        caseFile.journal().stream()
+            .flatMap(e -> e.what().basedOnSitting().stream())
+            .anyMatch(
+                s ->
+                    s.isOf(
+                        attendanceCorrected.body(),
+                        attendanceCorrected.meeting(),
+                        attendanceCorrected.item()));
+    if (!rests) {
+      judgement.addViolation(
+          Reason.integrity("item", "Nothing in this case rests on that item of that meeting."));
+    }
+    judgement.addViolation(context.outsiderRefusal());
+  }
+}

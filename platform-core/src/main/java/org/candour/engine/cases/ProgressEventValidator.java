@@ -1,0 +1,35 @@
+package org.candour.engine.cases;
+
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProgressEvent.DayPlanned;
+import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.NoticeSent;
+import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
+import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates the scheduling, extension and completion of steps. */
+final class ProgressEventValidator {
+  private ProgressEventValidator() {}
+
+  static void validate(
+      ProgressEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    if (event instanceof StepDone stepDone) {
+      ObligationValidator.validate(stepDone, context, caseFile, judgement);
+    } else if (event instanceof NoticeSent noticeSent) {
+      NoticeValidator.validate(noticeSent, context, caseFile, judgement);
+    } else if (event instanceof SittingPlanned sittingPlanned) {
+      SchedulingValidator.validate(sittingPlanned, context, judgement);
+    } else if (event instanceof DayPlanned dayPlanned) {
+      SchedulingValidator.validateDay(dayPlanned, context, judgement);
+    } else if (event instanceof SittingCalledOff sittingCalledOff) {
+      SchedulingValidator.validateCancellation(sittingCalledOff, context, caseFile, judgement);
+    } else if (event instanceof Extended extended) {
+      ExtensionValidator.validate(extended, context, caseFile, judgement);
+    } else {
+      throw new IllegalArgumentException("No validation for " + event.getClass());
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package org.candour.engine.cases;
+
+import java.util.Map;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ReviewEvent.CaseOpened;
+import org.candour.domain.journal.ReviewEvent.FactsRecorded;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.ValidationResult;
+
+/**
+ * Validates the opening of a case or review, and its facts. Setting a case aside is one of the
+ * common checks: see {@link MistakenCaseValidator}.
+ */
+final class ReviewEventValidator {
+  private ReviewEventValidator() {}
+
+  static void validate(ReviewEvent event, CaseContext context, ValidationResult judgement) {
+    if (event instanceof FactsRecorded factsRecorded) {
+      validateFacts(factsRecorded.answers(), context, judgement);
+    } else if (event instanceof ReviewOpened reviewOpened) {
+      ReferralValidator.validate(reviewOpened, context, judgement);
+    } else if (event instanceof CaseOpened) {
+      validateOpening(context, judgement);
+    } else {
+      throw new IllegalArgumentException("No validation for " + event.getClass());
+    }
+  }
+
+  private static void validateOpening(CaseContext context, ValidationResult judgement) {
+    if (context.assessment().reference().isPresent()) {
+      judgement.addViolation(Reason.integrity("what", "This case has been opened already."));
+    }
+    judgement.addViolation(context.outsiderRefusal());
+  }
+
+  /** Any user with a role may record facts. Unknown facts are refused by name. */
+  private static void validateFacts(
+      Map<String, Value> answers, CaseContext context, ValidationResult judgement) {
+    judgement.addViolation(context.outsiderRefusal());
+    Map<String, Field> known = context.framework().facts();
+    answers.forEach(
+        (id, value) -> {
+          Field field = known.get(id);
+          if (field == null) {
+            judgement.addViolation(CaseEventValidator.unknown(id, id, known.keySet(), "fact"));
+          } else {
+            judgement.addViolation(field.validate(value));
+          }
+        });
+    CaseEventValidator.checkNotInFuture(answers, context, judgement);
+  }
+}

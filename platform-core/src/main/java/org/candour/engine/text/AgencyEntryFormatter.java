@@ -1,0 +1,45 @@
+package org.candour.engine.text;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
+import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
+import org.candour.domain.time.LondonTime;
+
+/** Describes requests to agencies. */
+record AgencyEntryFormatter(CaseNames names) {
+  EntryText text(AgencyEvent event) {
+    if (event instanceof AgenciesNamed agenciesNamed) {
+      return named(agenciesNamed);
+    }
+    if (event instanceof AgenciesAsked agenciesAsked) {
+      return asked(agenciesAsked);
+    }
+    return EntryText.GENERIC;
+  }
+
+  private EntryText named(AgenciesNamed agenciesNamed) {
+    return EntryText.of(
+        "Agencies asked for what they hold", agencyNames(agenciesNamed.agencies()) + ".");
+  }
+
+  private EntryText asked(AgenciesAsked agenciesAsked) {
+    return EntryText.of(
+        (agenciesAsked.again() ? "Reminded: " : "Asked for: ")
+            + names.step(agenciesAsked.review(), agenciesAsked.step()),
+        agencyNames(agenciesAsked.agencies())
+            + agenciesAsked
+                .by()
+                .map(day -> " have until the end of " + LondonTime.format(day))
+                .orElse("")
+            + ".");
+  }
+
+  private String agencyNames(Set<String> agencies) {
+    return agencies.stream()
+        .map(a -> FrameworkNames.agency(names.framework(), a))
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,18 @@
+package org.candour.engine.text;
+
+import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+
+/** Describes a case's move to another framework version. */
+final class CaseMigrationEntryFormatter {
+  private CaseMigrationEntryFormatter() {}
+
+  static EntryText text(CaseMigrationEvent event) {
+    if (event instanceof GoesByVersion version) {
+      return EntryText.of(
+          "Goes by version " + version.version() + " of the policy from here on",
+          "What was judged before stays judged by the earlier version.");
+    }
+    return EntryText.GENERIC;
+  }
+}

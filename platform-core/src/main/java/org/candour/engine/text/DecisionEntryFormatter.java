@@ -1,0 +1,157 @@
+package org.candour.engine.text;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
+import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+
+/** Describes decisions, endorsements and disagreements. */
+record DecisionEntryFormatter(CaseNames names) {
+  EntryText text(DecisionEvent event) {
+    if (event instanceof DecisionMade decisionMade) {
+      return decided(decisionMade);
+    }
+    if (event instanceof EndorsementGiven endorsementGiven) {
+      return endorsed(endorsementGiven);
+    }
+    if (event instanceof DisagreementRaised disagreementRaised) {
+      return EntryText.of(
+          "No agreement: " + names.step(disagreementRaised.review(), disagreementRaised.step()),
+          disagreementRaised.step(),
+          sitting(disagreementRaised.sitting()));
+    }
+    if (event instanceof DisagreementEscalated disagreementEscalated) {
+      return EntryText.of(
+          "Disagreement went up: "
+              + names.step(disagreementEscalated.review(), disagreementEscalated.step()),
+          disagreementEscalated.step(),
+          escalationDetails(disagreementEscalated));
+    }
+    if (event instanceof DisagreementSettled disagreementSettled) {
+      return EntryText.of(
+          "Disagreement settled: "
+              + names.choice(
+                  disagreementSettled.review(),
+                  disagreementSettled.step(),
+                  disagreementSettled.option()),
+          disagreementSettled.step(),
+          settled(disagreementSettled));
+    }
+    if (event instanceof Agreed agreed) {
+      return EntryText.of(
+          "Agreed: " + agreed(agreed), agreed.step(), List.of("One member, for their part."));
+    }
+    if (event instanceof AttendanceCorrected attendanceCorrected) {
+      return EntryText.of(
+          "Attendance corrected at the "
+              + FrameworkNames.body(names.framework(), attendanceCorrected.body()));
+    }
+    return EntryText.GENERIC;
+  }
+
+  private String agreed(Agreed agreed) {
+    return agreed.act() == Agreed.Act.EXTEND
+        ? "more time for “"
+            + names.step(agreed.review(), agreed.step())
+            + "”"
+            + EntryText.untilSuffix(agreed.until())
+        : names.step(agreed.review(), agreed.step())
+            + ": "
+            + names.choice(agreed.review(), agreed.step(), agreed.to());
+  }
+
+  private EntryText decided(DecisionMade decisionMade) {
+    return EntryText.of(
+        "Decided: "
+            + names.choice(decisionMade.review(), decisionMade.step(), decisionMade.option()),
+        decisionMade.step(),
+        adopting(sitting(decisionMade.sitting()), decisionMade.adopts()));
+  }
+
+  private List<String> settled(DisagreementSettled disagreementSettled) {
+    return adopting(sitting(disagreementSettled.sitting()), disagreementSettled.adopts());
+  }
+
+  private static List<String> adopting(List<String> says, Optional<Long> adopts) {
+    return Stream.concat(
+            says.stream(),
+            adopts.stream()
+                .map(sequenceNumber -> "Adopts the report in entry " + sequenceNumber + "."))
+        .toList();
+  }
+
+  /**
+   * Describes the new level's owner, if that can be determined now, and the meeting that escalated
+   * it.
+   */
+  private List<String> escalationDetails(DisagreementEscalated disagreementEscalated) {
+    return Stream.concat(
+            escalatedTo(disagreementEscalated).stream(),
+            sitting(disagreementEscalated.sitting()).stream())
+        .toList();
+  }
+
+  private Optional<String> escalatedTo(DisagreementEscalated disagreementEscalated) {
+    return names
+        .findStep(disagreementEscalated.review(), disagreementEscalated.step())
+        .filter(Step.Decision.class::isInstance)
+        .flatMap(s -> ((Step.Decision) s).ladder())
+        .map(names.framework().ladders()::get)
+        .flatMap(ladder -> ladder.from(disagreementEscalated.rung(), names.assessment().facts()))
+        .flatMap(rung -> rung.owner())
+        .map(who -> "It came to " + who.name() + ".");
+  }
+
+  private EntryText endorsed(EndorsementGiven endorsementGiven) {
+    return EntryText.of(
+        names.step(endorsementGiven.review(), endorsementGiven.step())
+            + ": "
+            + names.choice(
+                endorsementGiven.review(), endorsementGiven.step(), endorsementGiven.outcome()),
+        endorsementGiven.step(),
+        List.of());
+  }
+
+  private List<String> sitting(Optional<Sitting> sitting) {
+    return sitting.stream().flatMap(this::sitting).toList();
+  }
+
+  private Stream<String> sitting(Sitting sitting) {
+    List<String> here =
+        sitting.present().stream()
+            .filter(a -> a.as().seated())
+            .map(a -> a.shownAs())
+            .distinct()
+            .toList();
+    String present =
+        FrameworkNames.body(names.framework(), sitting.body())
+            + (here.isEmpty() ? "." : ", with " + String.join("; ", here) + ".");
+    String aside =
+        sitting.withdrawn() == 0
+            ? ""
+            : sitting.withdrawn() + " stood aside because of an interest.";
+    return Stream.of(present, votes(sitting), aside).filter(s -> !s.isEmpty());
+  }
+
+  private static String votes(Sitting sitting) {
+    return sitting.votes().isEmpty() ? "" : voteSummary(sitting.votes()) + ".";
+  }
+
+  /** Summarises the votes. */
+  static String voteSummary(List<Vote> votes) {
+    long aye = votes.stream().filter(v -> v.ballot() == Ballot.AYE).count();
+    long no = votes.stream().filter(v -> v.ballot() == Ballot.NO).count();
+    return aye + " for, " + no + " against, " + (votes.size() - aye - no) + " abstained";
+  }
+}

@@ -1,0 +1,94 @@
+package org.candour.engine.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProgressEvent.DayPlanned;
+import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.NoticeSent;
+import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
+import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+
+/** Describes entries that schedule, extend or complete a step. */
+record ProgressEntryFormatter(CaseNames names) {
+  EntryText text(ProgressEvent event) {
+    if (event instanceof StepDone stepDone) {
+      return done(stepDone);
+    }
+    if (event instanceof NoticeSent noticeSent) {
+      return EntryText.of(
+          "Notice sent by mail: " + names.step(noticeSent.review(), noticeSent.step()),
+          noticeSent.step(),
+          List.of(
+              "To "
+                  + Sentence.and(noticeSent.to().stream().map(names::person).sorted().toList())
+                  + ". It counts as given once the mail has gone to all of them."));
+    }
+    if (event instanceof SittingPlanned sittingPlanned) {
+      return planned(sittingPlanned);
+    }
+    if (event instanceof DayPlanned dayPlanned) {
+      return EntryText.of(
+          "Day set for: " + names.step(dayPlanned.review(), dayPlanned.step()),
+          dayPlanned.step(),
+          List.of(dayPlanned.on().words() + "."));
+    }
+    if (event instanceof Extended extended) {
+      return EntryText.of(
+          "Date changed: " + names.step(extended.review(), extended.step()),
+          extended.step(),
+          List.of("Now due by the end of " + LondonTime.format(extended.until()) + "."));
+    }
+    if (event instanceof SittingCalledOff sittingCalledOff) {
+      return EntryText.of(
+          "Meeting not held for: " + names.step(sittingCalledOff.review(), sittingCalledOff.step()),
+          FrameworkNames.body(names.framework(), sittingCalledOff.body()) + ".");
+    }
+    return EntryText.GENERIC;
+  }
+
+  private EntryText done(StepDone stepDone) {
+    List<String> says = new ArrayList<>();
+    stepDone
+        .agency()
+        .ifPresent(
+            a ->
+                says.add(
+                    FrameworkNames.agency(names.framework(), a)
+                        + stepDone
+                            .answer()
+                            .map(x -> ": " + names.choice(stepDone.review(), stepDone.step(), x))
+                            .orElse("")
+                        + "."));
+    if (stepDone.agency().isEmpty()) {
+      stepDone
+          .answer()
+          .ifPresent(x -> says.add(names.choice(stepDone.review(), stepDone.step(), x) + "."));
+    }
+    stepDone
+        .writtenBy()
+        .ifPresent(
+            writer ->
+                says.add(
+                    names.person(writer) + " wrote it. Whoever sent it agreed for the agency."));
+    stepDone
+        .notice()
+        .ifPresent(
+            place ->
+                says.add(
+                    "The notice of entry " + place + " went by mail to everybody it goes to."));
+    return EntryText.of(names.step(stepDone.review(), stepDone.step()), stepDone.step(), says);
+  }
+
+  private EntryText planned(SittingPlanned sittingPlanned) {
+    return EntryText.of(
+        "Meeting set for: " + names.step(sittingPlanned.review(), sittingPlanned.step()),
+        FrameworkNames.body(names.framework(), sittingPlanned.body())
+            + ", "
+            + sittingPlanned.on().words()
+            + ".");
+  }
+}

@@ -1,0 +1,48 @@
+package org.candour.engine.text;
+
+import java.util.Optional;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ReviewEvent.CaseOpened;
+import org.candour.domain.journal.ReviewEvent.CaseSetAside;
+import org.candour.domain.journal.ReviewEvent.FactsRecorded;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.assessment.ReviewStatus;
+
+/** Describes entries that open a case or review, record facts or set the case aside. */
+record ReviewEntryFormatter(CaseNames names) {
+  EntryText text(ReviewEvent event) {
+    if (event instanceof CaseOpened) {
+      return EntryText.of("Case opened");
+    }
+    if (event instanceof FactsRecorded) {
+      return EntryText.of("Facts recorded");
+    }
+    if (event instanceof ReviewOpened reviewOpened) {
+      return opened(reviewOpened);
+    }
+    if (event instanceof CaseSetAside caseSetAside) {
+      return EntryText.of(
+          "Opened by mistake",
+          caseSetAside.instead().map(other -> "The case is " + other + ".").stream()
+              .toArray(String[]::new));
+    }
+    return EntryText.GENERIC;
+  }
+
+  private EntryText opened(ReviewOpened reviewOpened) {
+    return EntryText.of(
+        "Referred: " + type(reviewOpened),
+        "By " + FrameworkNames.agency(names.framework(), reviewOpened.agency()) + ".");
+  }
+
+  /** Returns the name of the review type that was referred, whether or not it began. */
+  private String type(ReviewOpened reviewOpened) {
+    return names
+        .review(reviewOpened.review())
+        .map(ReviewStatus::type)
+        .or(() -> Optional.ofNullable(names.framework().reviews().get(reviewOpened.type())))
+        .map(ReviewType::name)
+        .orElse(reviewOpened.type());
+  }
+}
