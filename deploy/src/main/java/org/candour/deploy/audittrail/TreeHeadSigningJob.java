@@ -1,27 +1,19 @@
 package org.candour.deploy.audittrail;
 
-import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Initialized;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.audittrail.RestoreRecovery;
 import org.candour.application.audittrail.TreeHeadSigner;
 import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
+import org.candour.deploy.jobs.Job;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Background job that signs every partnership's tree head every {@code candour.heads.seconds}, on
@@ -31,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  * on the counter.
  */
 @ApplicationScoped
-public class TreeHeadSigningJob {
+public class TreeHeadSigningJob implements Job {
   private static final Logger LOG = Logger.getLogger(TreeHeadSigningJob.class.getName());
   private static final String LEASE = "signed-heads";
-  private static final long INITIAL_DELAY_SECONDS = 5;
+  private static final Duration INITIAL_DELAY = Duration.ofSeconds(5);
 
   private final String node = UUID.randomUUID().toString();
   private final Instant begun = Instant.now();
@@ -42,9 +34,6 @@ public class TreeHeadSigningJob {
   private final TreeHeadSigner heads;
   private final RestoreRecovery restore;
   private final Duration interval;
-
-  @Resource @Nullable ManagedScheduledExecutorService executor;
-  private @Nullable ScheduledFuture<?> rounds;
 
   /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
@@ -64,27 +53,30 @@ public class TreeHeadSigningJob {
     this.interval = Duration.ofSeconds(config.getValue("candour.heads.seconds", Long.class));
   }
 
-  void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
-    rounds =
-        Optional.ofNullable(executor)
-            .orElseThrow()
-            .scheduleWithFixedDelay(
-                this::runOnce, INITIAL_DELAY_SECONDS, interval.toSeconds(), TimeUnit.SECONDS);
+  @Override
+  public String name() {
+    return "tree-head-signing";
   }
 
-  @PreDestroy
-  void stop() {
-    Optional.ofNullable(rounds).ifPresent(r -> r.cancel(false));
+  @Override
+  public Duration interval() {
+    return interval;
   }
 
-  /** Runs once. Any failure is retried in the next run. */
-  private void runOnce() {
-    try {
-      if (!restore.isPending() && mayRun()) {
-        heads.partnerships().forEach(this::sign);
-      }
-    } catch (RuntimeException e) {
-      LOG.log(Level.SEVERE, "no heads were signed in this round", e);
+  @Override
+  public Duration initialDelay() {
+    return INITIAL_DELAY;
+  }
+
+  @Override
+  public Level failureLevel() {
+    return Level.SEVERE;
+  }
+
+  @Override
+  public void run() {
+    if (!restore.isPending() && mayRun()) {
+      heads.partnerships().forEach(this::sign);
     }
   }
 

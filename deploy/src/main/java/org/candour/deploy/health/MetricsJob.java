@@ -1,34 +1,27 @@
 package org.candour.deploy.health;
 
-import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Initialized;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.QueueTotalsRepository;
 import org.candour.application.store.Store;
-import org.jspecify.annotations.Nullable;
+import org.candour.deploy.jobs.Job;
 
 /**
  * Background job that samples the database's clock and queue sizes every 30 seconds, so that
  * metrics scrapes and the clock check never wait for a query.
  */
 @ApplicationScoped
-public class MetricsJob {
+public class MetricsJob implements Job {
   private static final Logger LOG = Logger.getLogger(MetricsJob.class.getName());
-  private static final long INITIAL_DELAY_SECONDS = 1;
-  private static final long SECONDS = 30;
+  private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
+  private static final Duration INTERVAL = Duration.ofSeconds(30);
 
   /** The age at which a sample is considered stale. */
   private static final Duration MAX_SAMPLE_AGE = Duration.ofMinutes(2);
@@ -36,8 +29,6 @@ public class MetricsJob {
   private final Store store;
   private final EnvironmentChecks surroundings;
 
-  @Resource @Nullable ManagedScheduledExecutorService executor;
-  private @Nullable ScheduledFuture<?> rounds;
   private volatile Optional<DatabaseSample> last = Optional.empty();
 
   /**
@@ -61,17 +52,19 @@ public class MetricsJob {
     this.surroundings = surroundings;
   }
 
-  void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
-    rounds =
-        Optional.ofNullable(executor)
-            .orElseThrow()
-            .scheduleWithFixedDelay(
-                this::runOnce, INITIAL_DELAY_SECONDS, SECONDS, TimeUnit.SECONDS);
+  @Override
+  public String name() {
+    return "metrics";
   }
 
-  @PreDestroy
-  void stop() {
-    Optional.ofNullable(rounds).ifPresent(r -> r.cancel(false));
+  @Override
+  public Duration interval() {
+    return INTERVAL;
+  }
+
+  @Override
+  public Duration initialDelay() {
+    return INITIAL_DELAY;
   }
 
   /** Returns the latest sample, or empty if it is stale because the database is unavailable. */
@@ -79,8 +72,8 @@ public class MetricsJob {
     return last.filter(seen -> seen.at().plus(MAX_SAMPLE_AGE).isAfter(Instant.now()));
   }
 
-  /** Catches exceptions, because a scheduled task that throws is never run again. */
-  private void runOnce() {
+  @Override
+  public void run() {
     try {
       last = Optional.of(store.inTransaction(MetricsJob::sample));
     } catch (RuntimeException e) {

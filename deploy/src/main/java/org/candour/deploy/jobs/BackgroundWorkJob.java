@@ -1,14 +1,11 @@
 package org.candour.deploy.jobs;
 
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.BackgroundWork;
@@ -19,18 +16,14 @@ import org.candour.domain.tenancy.PartnershipId;
  * work left by another node or an earlier process.
  */
 @ApplicationScoped
-public class BackgroundWorkJob {
+public class BackgroundWorkJob implements Job {
   private static final Logger LOG = Logger.getLogger(BackgroundWorkJob.class.getName());
-  private static final long PAUSE = 250;
+  private static final Duration INTERVAL = Duration.ofMillis(250);
   private static final Duration FULL_SCAN_INTERVAL = Duration.ofSeconds(30);
 
   private final String node = UUID.randomUUID().toString();
   private final BackgroundWork work;
   private long lastFullScanNanos = System.nanoTime() - FULL_SCAN_INTERVAL.toNanos();
-
-  @Resource(lookup = "java:comp/DefaultManagedScheduledExecutorService")
-  @SuppressWarnings("NullAway")
-  private ManagedScheduledExecutorService executor;
 
   /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
@@ -43,31 +36,31 @@ public class BackgroundWorkJob {
     this.work = work;
   }
 
-  /** Starts the schedule. */
-  void start() {
-    var unused =
-        executor.scheduleWithFixedDelay(this::runOnce, PAUSE, PAUSE, TimeUnit.MILLISECONDS);
+  @Override
+  public String name() {
+    return "background-work";
   }
 
-  /** Catches exceptions, because a scheduled task that throws is never run again. */
-  private void runOnce() {
-    try {
-      Deque<PartnershipId> turns = new ArrayDeque<>(work.takeTriggered());
-      if (System.nanoTime() - lastFullScanNanos >= FULL_SCAN_INTERVAL.toNanos()) {
-        lastFullScanNanos = System.nanoTime();
-        work.allPartnerships().stream()
-            .filter(partnership -> !turns.contains(partnership))
-            .forEach(turns::add);
+  @Override
+  public Duration interval() {
+    return INTERVAL;
+  }
+
+  @Override
+  public void run() {
+    Deque<PartnershipId> turns = new ArrayDeque<>(work.takeTriggered());
+    if (System.nanoTime() - lastFullScanNanos >= FULL_SCAN_INTERVAL.toNanos()) {
+      lastFullScanNanos = System.nanoTime();
+      work.allPartnerships().stream()
+          .filter(partnership -> !turns.contains(partnership))
+          .forEach(turns::add);
+    }
+    // round robin, one unit each, so that a large partnership does not starve the others
+    while (!turns.isEmpty()) {
+      PartnershipId next = turns.remove();
+      if (runNextUnit(next)) {
+        turns.add(next);
       }
-      // round robin, one unit each, so that a large partnership does not starve the others
-      while (!turns.isEmpty()) {
-        PartnershipId next = turns.remove();
-        if (runNextUnit(next)) {
-          turns.add(next);
-        }
-      }
-    } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "what goes on behind the pages stopped; it goes on shortly", e);
     }
   }
 

@@ -1,41 +1,29 @@
 package org.candour.deploy.jobs;
 
-import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Initialized;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.calendar.DeadlineRecalculator;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.domain.tenancy.PartnershipId;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Background job that recalculates the deadlines of open cases within seconds of a change to their
  * partnership's calendar. Runs on one node at a time and resumes unfinished work after a restart.
  */
 @ApplicationScoped
-public class DeadlineRecalculationJob {
+public class DeadlineRecalculationJob implements Job {
   private static final Logger LOG = Logger.getLogger(DeadlineRecalculationJob.class.getName());
-  private static final long SECONDS = 5;
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration LEASE = Duration.ofSeconds(30);
 
   private final String node = UUID.randomUUID().toString();
   private final DeadlineRecalculator recalculator;
   private final RecurringDutyProjector recurringDuties;
-
-  @Resource @Nullable ManagedScheduledExecutorService executor;
-  private @Nullable ScheduledFuture<?> rounds;
 
   /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
@@ -51,25 +39,19 @@ public class DeadlineRecalculationJob {
     this.recurringDuties = recurringDuties;
   }
 
-  void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
-    rounds =
-        Optional.ofNullable(executor)
-            .orElseThrow()
-            .scheduleWithFixedDelay(this::runOnce, SECONDS, SECONDS, TimeUnit.SECONDS);
+  @Override
+  public String name() {
+    return "deadline-recalculation";
   }
 
-  @PreDestroy
-  void stop() {
-    Optional.ofNullable(rounds).ifPresent(r -> r.cancel(false));
+  @Override
+  public Duration interval() {
+    return INTERVAL;
   }
 
-  /** Catches exceptions, because a scheduled task that throws is never run again. */
-  private void runOnce() {
-    try {
-      recalculator.acquirePartnerships(node, LEASE).forEach(this::recalculatePartnership);
-    } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "dates could not be reckoned again; it is tried again soon", e);
-    }
+  @Override
+  public void run() {
+    recalculator.acquirePartnerships(node, LEASE).forEach(this::recalculatePartnership);
   }
 
   /** Catches exceptions so that one partnership's failure does not block the others. */

@@ -1,12 +1,9 @@
 package org.candour.deploy.jobs;
 
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.Casework;
@@ -15,15 +12,14 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * What is done every hour, on one node at a time: what comes round outside any one review is
- * derived anew, so that the work list knows what a day that ended has made due; the notes that
- * people kept for themselves go once they have left; outstanding erasures are completed; and what
- * went out long ago is forgotten.
+ * Hourly maintenance, on one node at a time: completes outstanding erasures, rebuilds recurring
+ * duties so that work lists show what has become due, deletes the private notes of people who have
+ * left, and purges old sent messages.
  */
 @ApplicationScoped
-public class HourlyMaintenanceJob {
+public class HourlyMaintenanceJob implements Job {
   private static final Logger LOG = Logger.getLogger(HourlyMaintenanceJob.class.getName());
-  private static final Duration HOUR = Duration.ofHours(1);
+  private static final Duration INTERVAL = Duration.ofHours(1);
 
   /** Slightly under an hour, so that the lease has expired by the next run. */
   private static final Duration LEASE = Duration.ofMinutes(55);
@@ -32,10 +28,6 @@ public class HourlyMaintenanceJob {
   private final RecurringDutyProjector recurringDuties;
   private final Casework casework;
   private final Duration sentRetention;
-
-  @Resource(lookup = "java:comp/DefaultManagedScheduledExecutorService")
-  @SuppressWarnings("NullAway")
-  private ManagedScheduledExecutorService executor;
 
   /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
@@ -53,22 +45,19 @@ public class HourlyMaintenanceJob {
     this.sentRetention = Duration.ofDays(config.getValue("candour.sent.kept", Long.class));
   }
 
-  /** Runs once immediately, so that the first page served is up to date, and then every hour. */
-  void start() {
-    runOnce();
-    var unused =
-        executor.scheduleAtFixedRate(
-            this::runOnce, HOUR.toMinutes(), HOUR.toMinutes(), TimeUnit.MINUTES);
+  @Override
+  public String name() {
+    return "hourly-maintenance";
   }
 
-  /** Catches exceptions, because a scheduled task that throws is never run again. */
-  private void runOnce() {
-    try {
-      recurringDuties.acquirePartnerships(node, LEASE).forEach(this::maintain);
-    } catch (RuntimeException e) {
-      LOG.log(
-          Level.WARNING, "what comes round could not be derived; it is tried again in an hour", e);
-    }
+  @Override
+  public Duration interval() {
+    return INTERVAL;
+  }
+
+  @Override
+  public void run() {
+    recurringDuties.acquirePartnerships(node, LEASE).forEach(this::maintain);
   }
 
   /** Catches exceptions so that one partnership's failure does not block the others. */

@@ -3,6 +3,7 @@ package org.candour.deploy.jobs;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,8 @@ public class StartupInitialiser {
   private final PartnershipProvisioner opening;
   private final DemoSeeder demonstration;
   private final HourlyMaintenanceJob hourly;
-  private final BackgroundWorkJob backgroundWork;
+  private final JobScheduler scheduler;
+  private final Instance<Job> jobs;
   private final Casework casework;
   private final RestoreRecovery restore;
 
@@ -42,7 +44,8 @@ public class StartupInitialiser {
     this.opening = null;
     this.demonstration = null;
     this.hourly = null;
-    this.backgroundWork = null;
+    this.scheduler = null;
+    this.jobs = null;
     this.casework = null;
     this.restore = null;
   }
@@ -53,14 +56,16 @@ public class StartupInitialiser {
       PartnershipProvisioner opening,
       DemoSeeder demonstration,
       HourlyMaintenanceJob hourly,
-      BackgroundWorkJob behind,
+      JobScheduler scheduler,
+      Instance<Job> jobs,
       Casework casework,
       RestoreRecovery restore) {
     this.config = config;
     this.opening = opening;
     this.demonstration = demonstration;
     this.hourly = hourly;
-    this.backgroundWork = behind;
+    this.scheduler = scheduler;
+    this.jobs = jobs;
     this.casework = casework;
     this.restore = restore;
   }
@@ -76,8 +81,8 @@ public class StartupInitialiser {
       provisionWithRetry();
     }
     opening.all().forEach(this::backfillCaseAccess);
-    hourly.start();
-    backgroundWork.start();
+    scheduler.runOnce(hourly); // so that the first page served is up to date
+    scheduler.start(jobs);
   }
 
   /**

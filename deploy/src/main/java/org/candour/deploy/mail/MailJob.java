@@ -1,8 +1,6 @@
 package org.candour.deploy.mail;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Initialized;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +10,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.Casework;
 import org.candour.application.mail.MailOutbox;
-import org.candour.deploy.jobs.FixedDelayJobScheduler;
+import org.candour.deploy.jobs.Job;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
@@ -24,9 +22,9 @@ import org.eclipse.microprofile.config.Config;
  * <p>Correctness does not depend on the lease, because each email is claimed before it is sent.
  */
 @ApplicationScoped
-public class MailJob {
+public class MailJob implements Job {
   private static final Logger LOG = Logger.getLogger(MailJob.class.getName());
-  private static final Duration PAUSE = Duration.ofSeconds(15);
+  private static final Duration INTERVAL = Duration.ofSeconds(15);
   private static final int RUNS_PER_REMINDER_CHECK = 120;
   private static final Duration LEASE = Duration.ofMinutes(1);
 
@@ -34,7 +32,6 @@ public class MailJob {
   private final MailOutbox outgoing;
   private final Casework casework;
   private final Optional<SmtpServerConfig> server;
-  private final FixedDelayJobScheduler rounds;
   private int round;
 
   /** Required by CDI for its client proxy. */
@@ -43,25 +40,32 @@ public class MailJob {
     this.outgoing = null;
     this.casework = null;
     this.server = null;
-    this.rounds = null;
   }
 
   @Inject
-  public MailJob(
-      MailOutbox outgoing, Casework casework, Config config, FixedDelayJobScheduler rounds) {
+  public MailJob(MailOutbox outgoing, Casework casework, Config config) {
     this.outgoing = outgoing;
     this.casework = casework;
     this.server = SmtpServerConfig.of(config);
-    this.rounds = rounds;
   }
 
-  void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
-    if (server.isPresent()) {
-      rounds.start(PAUSE, this::round, "no mails were sent in this round; it is tried again soon");
-    }
+  @Override
+  public String name() {
+    return "mail";
   }
 
-  private void round() {
+  @Override
+  public Duration interval() {
+    return INTERVAL;
+  }
+
+  @Override
+  public boolean isEnabled() {
+    return server.isPresent();
+  }
+
+  @Override
+  public void run() {
     List<PartnershipId> all = outgoing.acquirePartnerships(node, LEASE);
     if (!all.isEmpty() && round++ % RUNS_PER_REMINDER_CHECK == 0) {
       all.forEach(this::remind);

@@ -1,8 +1,6 @@
 package org.candour.deploy.webhooks;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Initialized;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.net.URI;
 import java.time.Duration;
@@ -11,7 +9,7 @@ import java.util.UUID;
 import javax.net.ssl.SSLSocketFactory;
 import org.candour.application.webhooks.SsrfGuard;
 import org.candour.application.webhooks.WebhookOutbox;
-import org.candour.deploy.jobs.FixedDelayJobScheduler;
+import org.candour.deploy.jobs.Job;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -19,8 +17,8 @@ import org.eclipse.microprofile.config.Config;
  * URL is configured, because every payload contains a link.
  */
 @ApplicationScoped
-public class WebhookJob {
-  private static final Duration PAUSE = Duration.ofSeconds(10);
+public class WebhookJob implements Job {
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final Duration LEASE = Duration.ofMinutes(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -28,7 +26,6 @@ public class WebhookJob {
   private final WebhookOutbox outgoing;
   private final SsrfGuard network;
   private final Optional<URI> service;
-  private final FixedDelayJobScheduler rounds;
 
   /** Required by CDI for its client proxy. */
   @SuppressWarnings("NullAway")
@@ -36,26 +33,32 @@ public class WebhookJob {
     this.outgoing = null;
     this.network = null;
     this.service = null;
-    this.rounds = null;
   }
 
   @Inject
-  public WebhookJob(
-      WebhookOutbox outgoing, SsrfGuard network, Config config, FixedDelayJobScheduler rounds) {
+  public WebhookJob(WebhookOutbox outgoing, SsrfGuard network, Config config) {
     this.outgoing = outgoing;
     this.network = network;
     this.service = config.getOptionalValue("candour.address.public", String.class).map(URI::create);
-    this.rounds = rounds;
   }
 
-  void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
-    if (service.isPresent()) {
-      rounds.start(
-          PAUSE, this::runOnce, "no program was told in this round; it is tried again soon");
-    }
+  @Override
+  public String name() {
+    return "webhooks";
   }
 
-  private void runOnce() {
+  @Override
+  public Duration interval() {
+    return INTERVAL;
+  }
+
+  @Override
+  public boolean isEnabled() {
+    return service.isPresent();
+  }
+
+  @Override
+  public void run() {
     SSLSocketFactory tls = (SSLSocketFactory) SSLSocketFactory.getDefault();
     new WebhookDeliveryRun(
             outgoing, new WebhookHttpClient(network, tls, TIMEOUT), service.orElseThrow())

@@ -1,0 +1,36 @@
+package org.candour.deploy.jobs;
+
+import java.time.Duration;
+import java.util.logging.Level;
+
+/**
+ * A periodic background job. {@link JobScheduler} runs every CDI bean that implements it.
+ *
+ * <p>A job runs on every node. One that must run on a single node at a time takes a lease in {@link
+ * #run()}. Jobs share the scheduler's thread, so long work belongs on a worker of its own.
+ */
+public interface Job {
+  /** Returns the name used in the log. */
+  String name();
+
+  /** Returns the delay between the end of one run and the start of the next. */
+  Duration interval();
+
+  /** Runs once. An exception is logged, and the job runs again after its interval. */
+  void run();
+
+  /** Returns the delay before the first run. */
+  default Duration initialDelay() {
+    return interval();
+  }
+
+  /** Returns whether the job is scheduled. Called once, at startup. */
+  default boolean isEnabled() {
+    return true;
+  }
+
+  /** Returns the level at which a failed run is logged. */
+  default Level failureLevel() {
+    return Level.WARNING;
+  }
+}

@@ -1,0 +1,60 @@
+package org.candour.deploy.jobs;
+
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Runs {@link Job}s on the server's managed executor until the service stops. */
+@ApplicationScoped
+public class JobScheduler {
+  private static final Logger LOG = Logger.getLogger(JobScheduler.class.getName());
+
+  private final List<ScheduledFuture<?>> schedules = new CopyOnWriteArrayList<>();
+
+  @Resource(
+      type = ManagedScheduledExecutorService.class,
+      lookup = "java:comp/DefaultManagedScheduledExecutorService")
+  @Nullable ScheduledExecutorService executor;
+
+  /** Schedules the jobs that are enabled. */
+  void start(Iterable<Job> jobs) {
+    for (Job job : jobs) {
+      if (job.isEnabled()) {
+        schedules.add(
+            Objects.requireNonNull(executor)
+                .scheduleWithFixedDelay(
+                    () -> runOnce(job),
+                    job.initialDelay().toMillis(),
+                    job.interval().toMillis(),
+                    TimeUnit.MILLISECONDS));
+        LOG.fine(() -> "Scheduled job " + job.name() + " every " + job.interval());
+      }
+    }
+  }
+
+  /**
+   * Runs a job on the calling thread. Catches exceptions, because a scheduled task that throws is
+   * never run again.
+   */
+  void runOnce(Job job) {
+    try {
+      job.run();
+    } catch (RuntimeException e) {
+      LOG.log(job.failureLevel(), e, () -> "Job " + job.name() + " failed and will be retried");
+    }
+  }
+
+  @PreDestroy
+  void stop() {
+    schedules.forEach(schedule -> schedule.cancel(false));
+  }
+}
