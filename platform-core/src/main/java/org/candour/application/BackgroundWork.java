@@ -1,12 +1,12 @@
 package org.candour.application;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import org.candour.application.casemigration.DryRunExecutor;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.LeaseRepository;
@@ -20,7 +20,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * <p>Work is done in batches, by one node at a time. Each batch is committed, so any node can
  * resume from there.
  */
-@ApplicationScoped
+@SingletonBean
 public class BackgroundWork {
   /** Batch sizes, in cases, for dry runs and for case migrations. */
   private static final int TRIAL_BATCH_SIZE = 500;
@@ -33,14 +33,6 @@ public class BackgroundWork {
   private final Casework casework;
   private final Store store;
   private final DryRunExecutor trials;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected BackgroundWork() {
-    this.casework = null;
-    this.store = null;
-    this.trials = null;
-  }
 
   @Inject
   public BackgroundWork(

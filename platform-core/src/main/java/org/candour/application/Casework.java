@@ -1,6 +1,5 @@
 package org.candour.application;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,6 +12,7 @@ import org.candour.application.casemigration.BackgroundWorkTrigger;
 import org.candour.application.casemigration.CaseMigrationService;
 import org.candour.application.casemigration.DryRunService;
 import org.candour.application.cases.CaseService;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.erasure.ErasureService;
 import org.candour.application.letters.LetterService;
 import org.candour.application.mail.MailService;
@@ -45,18 +45,11 @@ import org.candour.application.worklist.ListService;
  * <p>Every call names the partnership. The caller's permissions come from their appointments, which
  * are read in the same transaction.
  */
-@ApplicationScoped
+@SingletonBean
 public class Casework {
   private final CommandRunner runner;
   private final QueryRunner queries;
   private final BackgroundWorkTrigger errands = new BackgroundWorkTrigger();
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected Casework() {
-    this.runner = null;
-    this.queries = null;
-  }
 
   @Inject
   public Casework(Store store, ReferenceDataCache policies, InstantSource clock) {

@@ -1,6 +1,5 @@
 package org.candour.http;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.store.DatabaseUnavailableException;
 import org.candour.application.store.RateLimitRepository;
 import org.candour.application.store.Store;
@@ -24,7 +24,7 @@ import org.candour.proof.ByteString;
  * a flood does not reach the database. Requests that pass are then counted in the database, across
  * all nodes.
  */
-@ApplicationScoped
+@SingletonBean
 public class RateLimiter {
   private static final Logger LOG = Logger.getLogger(RateLimiter.class.getName());
 
@@ -36,14 +36,6 @@ public class RateLimiter {
   private final ClientIp clientIp;
   private final InstantSource clock;
   private final Store store;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected RateLimiter() {
-    this.clientIp = null;
-    this.clock = null;
-    this.store = null;
-  }
 
   @Inject
   public RateLimiter(InstantSource clock, Store store) {

@@ -1,6 +1,5 @@
 package org.candour.http;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,13 +8,14 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Logger;
+import org.candour.application.cdi.SingletonBean;
 
 /**
  * Logs requests rejected by the request filters. To stop a flood of requests from flooding the log,
  * it writes at most one line a minute for each kind, with a count. It logs neither the sender nor
  * the content.
  */
-@ApplicationScoped
+@SingletonBean
 public class RejectionLog {
   private static final Logger LOG = Logger.getLogger(RejectionLog.class.getName());
   private static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
@@ -26,11 +26,6 @@ public class RejectionLog {
   private static final class Counter {
     private Instant lastLogged = Instant.MIN;
     private long unlogged;
-  }
-
-  /** Required by CDI for its client proxy. */
-  protected RejectionLog() {
-    this(InstantSource.system());
   }
 
   @Inject

@@ -1,6 +1,5 @@
 package org.candour.deploy.admin;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,6 +14,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.candour.application.admin.TenantProvisioner;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.request.ReferenceDataCache;
@@ -29,7 +29,7 @@ import org.candour.proof.ByteString;
  * Provisions a partnership: its row, its bundled framework, a working calendar with no closures,
  * and its first people. Anything that already exists is left unchanged.
  */
-@ApplicationScoped
+@SingletonBean
 public class PartnershipProvisioner {
   private static final Logger LOG = Logger.getLogger(PartnershipProvisioner.class.getName());
 
@@ -37,15 +37,6 @@ public class PartnershipProvisioner {
   private final PolicyTextService policies;
   private final InstantSource clock;
   private final InitialAppointmentService first;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected PartnershipProvisioner() {
-    this.store = null;
-    this.policies = null;
-    this.clock = null;
-    this.first = null;
-  }
 
   @Inject
   public PartnershipProvisioner(

@@ -1,6 +1,5 @@
 package org.candour.deploy.audittrail;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.proof.SigningKey;
 import org.candour.proof.TreeHeadDirectory;
 import org.eclipse.microprofile.config.Config;
@@ -17,15 +17,9 @@ import org.eclipse.microprofile.config.Config;
  * {@code candour.heads.key} and {@code candour.heads.folder}. The launcher sets both, generating a
  * key if none is configured.
  */
-@ApplicationScoped
+@SingletonBean
 public class TreeHeadSigningConfig {
   private final Config config;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected TreeHeadSigningConfig() {
-    this.config = null;
-  }
 
   @Inject
   public TreeHeadSigningConfig(Config config) {

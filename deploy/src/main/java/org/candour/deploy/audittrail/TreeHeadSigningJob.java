@@ -1,6 +1,5 @@
 package org.candour.deploy.audittrail;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import java.util.logging.Logger;
 import org.candour.application.audittrail.RestoreRecovery;
 import org.candour.application.audittrail.TreeHeadSigner;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.store.Store;
 import org.candour.deploy.jobs.Job;
 import org.candour.domain.tenancy.PartnershipId;
@@ -22,7 +22,7 @@ import org.eclipse.microprofile.config.Config;
  * <p>Correctness does not depend on the lease: if two nodes sign at once, one gets a write conflict
  * on the counter.
  */
-@ApplicationScoped
+@SingletonBean
 public class TreeHeadSigningJob implements Job {
   private static final Logger LOG = Logger.getLogger(TreeHeadSigningJob.class.getName());
   private static final String LEASE = "signed-heads";
@@ -34,15 +34,6 @@ public class TreeHeadSigningJob implements Job {
   private final TreeHeadSigner heads;
   private final RestoreRecovery restore;
   private final Duration interval;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected TreeHeadSigningJob() {
-    this.store = null;
-    this.heads = null;
-    this.restore = null;
-    this.interval = null;
-  }
 
   @Inject
   public TreeHeadSigningJob(

@@ -1,12 +1,12 @@
 package org.candour.deploy.demo;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentService;
@@ -22,20 +22,13 @@ import org.candour.document.xlsx.SpreadsheetColumn;
 import org.candour.document.xlsx.SpreadsheetWriter;
 
 /** Generates small files for demo cases, in the formats that agencies really send. */
-@ApplicationScoped
+@SingletonBean
 public class DemoDocumentGenerator implements DemoDocuments {
   private static final String MARKING = "INVENTED, FOR A DEMONSTRATION";
   private static final int WIDTH = 30;
 
   private final AttachmentService attachments;
   private final PackService packs;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected DemoDocumentGenerator() {
-    this.attachments = null;
-    this.packs = null;
-  }
 
   @Inject
   public DemoDocumentGenerator(AttachmentService attachments, PackService packs) {

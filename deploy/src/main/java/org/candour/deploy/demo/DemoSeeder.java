@@ -1,7 +1,6 @@
 package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.InvitationCommand;
 import org.candour.application.command.Outcome;
@@ -32,7 +32,7 @@ import org.candour.domain.time.LondonTime;
 import org.eclipse.microprofile.config.Config;
 
 /** Seeds every bundled partnership with demo users and cases at first start. */
-@ApplicationScoped
+@SingletonBean
 public class DemoSeeder {
   private static final Logger LOG = Logger.getLogger(DemoSeeder.class.getName());
 
@@ -41,16 +41,6 @@ public class DemoSeeder {
   private final Casework casework;
   private final DemoDocuments files;
   private final InstantSource clock;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected DemoSeeder() {
-    this.config = null;
-    this.opening = null;
-    this.casework = null;
-    this.files = null;
-    this.clock = null;
-  }
 
   @Inject
   public DemoSeeder(

@@ -1,6 +1,5 @@
 package org.candour.deploy.demo;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.api.auth.TokenIssuer;
 import org.candour.application.Casework;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.TenantUser;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.DemoSignIns;
@@ -17,21 +17,12 @@ import org.eclipse.microprofile.config.Config;
  * Supplies the demo users and issues API tokens for them, which are verified like any other. Has no
  * users outside demo mode.
  */
-@ApplicationScoped
+@SingletonBean
 public class DemoSignInProvider implements DemoSignIns {
   private final Config config;
   private final DemoSeeder demonstration;
   private final Casework casework;
   private final InstantSource clock;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected DemoSignInProvider() {
-    this.config = null;
-    this.demonstration = null;
-    this.casework = null;
-    this.clock = null;
-  }
 
   @Inject
   public DemoSignInProvider(

@@ -1,9 +1,9 @@
 package org.candour.deploy.files;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.UUID;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.files.FileMaintenanceService;
 import org.candour.deploy.jobs.Job;
 
@@ -11,18 +11,12 @@ import org.candour.deploy.jobs.Job;
  * Background job that retries outstanding virus scans and removes the remains of unused files. Runs
  * every two minutes, on one node at a time.
  */
-@ApplicationScoped
+@SingletonBean
 public class FileMaintenanceJob implements Job {
   private static final Duration INTERVAL = Duration.ofMinutes(2);
 
   private final String node = UUID.randomUUID().toString();
   private final FileMaintenanceService maintenance;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected FileMaintenanceJob() {
-    this.maintenance = null;
-  }
 
   @Inject
   public FileMaintenanceJob(FileMaintenanceService maintenance) {

@@ -1,6 +1,5 @@
 package org.candour.deploy.files;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -10,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.files.ClamAvClient;
 import org.candour.application.files.FileKeys;
 import org.candour.application.files.FileStorageConfig;
@@ -21,17 +21,11 @@ import org.eclipse.microprofile.config.Config;
  * Produces the file storage configuration from the {@code candour.files.*} settings. The launcher
  * has already validated them and generated a key if none was configured.
  */
-@ApplicationScoped
+@SingletonBean
 public class FileStorageProducer {
   private static final long MEGABYTE = 1024L * 1024;
 
   private final Config config;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected FileStorageProducer() {
-    this.config = null;
-  }
 
   @Inject
   public FileStorageProducer(Config config) {

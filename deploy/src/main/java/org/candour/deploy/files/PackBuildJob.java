@@ -4,7 +4,6 @@ import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Objects;
@@ -15,6 +14,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.packs.PackPdfGenerator;
 import org.candour.deploy.jobs.Job;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The server's scheduler only wakes a worker. It has a single thread, so a long pack on it would
  * hold up email and every other job.
  */
-@ApplicationScoped
+@SingletonBean
 public class PackBuildJob implements Job {
   private static final Logger LOG = Logger.getLogger(PackBuildJob.class.getName());
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -41,12 +41,6 @@ public class PackBuildJob implements Job {
 
   @Resource @Nullable ManagedThreadFactory threads;
   private @Nullable ExecutorService workers;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected PackBuildJob() {
-    this.maker = null;
-  }
 
   @Inject
   public PackBuildJob(PackPdfGenerator maker) {

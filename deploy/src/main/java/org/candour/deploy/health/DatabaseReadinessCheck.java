@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * that a database outage does not get the process killed.
  */
 @Readiness
-@ApplicationScoped
+@ApplicationScoped // not a singleton: the server would create it before its resources are bound
 public class DatabaseReadinessCheck implements HealthCheck {
   /** Short, because health probes have short timeouts of their own. */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
@@ -33,20 +33,9 @@ public class DatabaseReadinessCheck implements HealthCheck {
   private static final String LEASE = "ready";
 
   private final String node = UUID.randomUUID().toString();
-  private final Store store;
 
+  @Inject Store store;
   @Resource @Nullable ManagedExecutorService executor;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected DatabaseReadinessCheck() {
-    this.store = null;
-  }
-
-  @Inject
-  public DatabaseReadinessCheck(Store store) {
-    this.store = store;
-  }
 
   @Override
   public HealthCheckResponse call() {

@@ -1,6 +1,5 @@
 package org.candour.deploy.health;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.logging.Logger;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.deploy.settings.DiskSpace;
 import org.candour.proof.ByteString;
 import org.eclipse.microprofile.config.Config;
@@ -25,7 +25,7 @@ import org.eclipse.microprofile.health.Readiness;
  * Readiness checks for the node's environment: free disk space, an accurate clock, and unchanged
  * key files with which it could restart.
  */
-@ApplicationScoped
+@SingletonBean
 public class EnvironmentChecks {
   private static final Logger LOG = Logger.getLogger(EnvironmentChecks.class.getName());
   private static final String DISK = "disk";
@@ -45,12 +45,6 @@ public class EnvironmentChecks {
   private final Map<Path, ByteString> keys = new TreeMap<>();
   private final Set<String> loggedFailures = new TreeSet<>();
   private volatile Optional<Duration> ahead = Optional.empty();
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected EnvironmentChecks() {
-    this.home = null;
-  }
 
   /** Reads the settings, which the launcher has validated. */
   @Inject

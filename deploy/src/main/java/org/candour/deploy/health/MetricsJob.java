@@ -1,6 +1,5 @@
 package org.candour.deploy.health;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.QueueTotalsRepository;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.store.Store;
 import org.candour.deploy.jobs.Job;
 
@@ -17,7 +17,7 @@ import org.candour.deploy.jobs.Job;
  * Background job that samples the database's clock and queue sizes every 30 seconds, so that
  * metrics scrapes and the clock check never wait for a query.
  */
-@ApplicationScoped
+@SingletonBean
 public class MetricsJob implements Job {
   private static final Logger LOG = Logger.getLogger(MetricsJob.class.getName());
   private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
@@ -38,13 +38,6 @@ public class MetricsJob implements Job {
    */
   record DatabaseSample(
       Instant at, Duration ahead, Map<String, Long> waiting, Map<String, Long> failed) {}
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected MetricsJob() {
-    this.store = null;
-    this.surroundings = null;
-  }
 
   @Inject
   public MetricsJob(Store store, EnvironmentChecks surroundings) {

@@ -26,6 +26,7 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.candour.application.cdi.SingletonBean;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * This node's Prometheus metrics, served on {@code candour.metrics.port}. No metric identifies a
  * partnership or a person.
  */
-@ApplicationScoped
+@SingletonBean
 public class PrometheusNodeMetrics {
   private static final double[] SECONDS = {0.01, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30};
   private static final Logger ALL = Logger.getLogger("");
@@ -62,16 +63,6 @@ public class PrometheusNodeMetrics {
   private final MetricsJob watch;
   private final EnvironmentChecks surroundings;
   private @Nullable HTTPServer server;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected PrometheusNodeMetrics() {
-    this.config = null;
-    this.pool = null;
-    this.limits = null;
-    this.watch = null;
-    this.surroundings = null;
-  }
 
   @Inject
   public PrometheusNodeMetrics(

@@ -1,6 +1,5 @@
 package org.candour.deploy.jobs;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -9,13 +8,14 @@ import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.BackgroundWork;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Runs queued background work: promptly for work started on this node, and every 30 seconds for
  * work left by another node or an earlier process.
  */
-@ApplicationScoped
+@SingletonBean
 public class BackgroundWorkJob implements Job {
   private static final Logger LOG = Logger.getLogger(BackgroundWorkJob.class.getName());
   private static final Duration INTERVAL = Duration.ofMillis(250);
@@ -24,12 +24,6 @@ public class BackgroundWorkJob implements Job {
   private final String node = UUID.randomUUID().toString();
   private final BackgroundWork work;
   private long lastFullScanNanos = System.nanoTime() - FULL_SCAN_INTERVAL.toNanos();
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected BackgroundWorkJob() {
-    this.work = null;
-  }
 
   @Inject
   public BackgroundWorkJob(BackgroundWork work) {

@@ -1,6 +1,5 @@
 package org.candour.deploy.jobs;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.calendar.DeadlineRecalculator;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -15,7 +15,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * Background job that recalculates the deadlines of open cases within seconds of a change to their
  * partnership's calendar. Runs on one node at a time and resumes unfinished work after a restart.
  */
-@ApplicationScoped
+@SingletonBean
 public class DeadlineRecalculationJob implements Job {
   private static final Logger LOG = Logger.getLogger(DeadlineRecalculationJob.class.getName());
   private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -24,13 +24,6 @@ public class DeadlineRecalculationJob implements Job {
   private final String node = UUID.randomUUID().toString();
   private final DeadlineRecalculator recalculator;
   private final RecurringDutyProjector recurringDuties;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected DeadlineRecalculationJob() {
-    this.recalculator = null;
-    this.recurringDuties = null;
-  }
 
   @Inject
   public DeadlineRecalculationJob(

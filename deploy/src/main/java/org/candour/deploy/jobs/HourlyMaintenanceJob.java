@@ -1,12 +1,12 @@
 package org.candour.deploy.jobs;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.Casework;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
@@ -16,7 +16,7 @@ import org.eclipse.microprofile.config.Config;
  * duties so that work lists show what has become due, deletes the private notes of people who have
  * left, and purges old sent messages.
  */
-@ApplicationScoped
+@SingletonBean
 public class HourlyMaintenanceJob implements Job {
   private static final Logger LOG = Logger.getLogger(HourlyMaintenanceJob.class.getName());
   private static final Duration INTERVAL = Duration.ofHours(1);
@@ -28,14 +28,6 @@ public class HourlyMaintenanceJob implements Job {
   private final RecurringDutyProjector recurringDuties;
   private final Casework casework;
   private final Duration sentRetention;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected HourlyMaintenanceJob() {
-    this.recurringDuties = null;
-    this.casework = null;
-    this.sentRetention = null;
-  }
 
   @Inject
   public HourlyMaintenanceJob(

@@ -12,6 +12,7 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.audittrail.RestoreRecovery;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.store.WriteConflictException;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.deploy.demo.DemoSeeder;
@@ -23,7 +24,7 @@ import org.eclipse.microprofile.config.Config;
  * Runs at every start: provisions the configured partnerships that do not exist yet and starts
  * background jobs. In demo mode it provisions all bundled partnerships with demo users and cases.
  */
-@ApplicationScoped
+@SingletonBean
 public class StartupInitialiser {
   private static final Logger LOG = Logger.getLogger(StartupInitialiser.class.getName());
   private static final int MAX_ATTEMPTS = 5;
@@ -36,19 +37,6 @@ public class StartupInitialiser {
   private final Instance<Job> jobs;
   private final Casework casework;
   private final RestoreRecovery restore;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected StartupInitialiser() {
-    this.config = null;
-    this.opening = null;
-    this.demonstration = null;
-    this.hourly = null;
-    this.scheduler = null;
-    this.jobs = null;
-    this.casework = null;
-    this.restore = null;
-  }
 
   @Inject
   public StartupInitialiser(

@@ -1,6 +1,5 @@
 package org.candour.deploy.mail;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.Casework;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.mail.MailOutbox;
 import org.candour.deploy.jobs.Job;
 import org.candour.domain.tenancy.PartnershipId;
@@ -21,7 +21,7 @@ import org.eclipse.microprofile.config.Config;
  *
  * <p>Correctness does not depend on the lease, because each email is claimed before it is sent.
  */
-@ApplicationScoped
+@SingletonBean
 public class MailJob implements Job {
   private static final Logger LOG = Logger.getLogger(MailJob.class.getName());
   private static final Duration INTERVAL = Duration.ofSeconds(15);
@@ -33,14 +33,6 @@ public class MailJob implements Job {
   private final Casework casework;
   private final Optional<SmtpServerConfig> server;
   private int round;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected MailJob() {
-    this.outgoing = null;
-    this.casework = null;
-    this.server = null;
-  }
 
   @Inject
   public MailJob(MailOutbox outgoing, Casework casework, Config config) {

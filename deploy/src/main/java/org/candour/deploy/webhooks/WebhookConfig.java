@@ -1,6 +1,5 @@
 package org.candour.deploy.webhooks;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -8,6 +7,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.crypto.PartnershipKeys;
 import org.candour.application.files.FileStorageConfig;
 import org.candour.application.webhooks.SsrfGuard;
@@ -18,15 +18,9 @@ import org.eclipse.microprofile.config.Config;
  * and the keys that encrypt webhook URLs and secrets, derived from the same secret as the file
  * keys.
  */
-@ApplicationScoped
+@SingletonBean
 public class WebhookConfig {
   private final Config config;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected WebhookConfig() {
-    this.config = null;
-  }
 
   @Inject
   public WebhookConfig(Config config) {

@@ -1,12 +1,12 @@
 package org.candour.deploy.webhooks;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import javax.net.ssl.SSLSocketFactory;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.webhooks.SsrfGuard;
 import org.candour.application.webhooks.WebhookOutbox;
 import org.candour.deploy.jobs.Job;
@@ -16,7 +16,7 @@ import org.eclipse.microprofile.config.Config;
  * Background job that delivers queued webhooks, on one node at a time. Disabled unless the public
  * URL is configured, because every payload contains a link.
  */
-@ApplicationScoped
+@SingletonBean
 public class WebhookJob implements Job {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final Duration LEASE = Duration.ofMinutes(1);
@@ -26,14 +26,6 @@ public class WebhookJob implements Job {
   private final WebhookOutbox outgoing;
   private final SsrfGuard network;
   private final Optional<URI> service;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected WebhookJob() {
-    this.outgoing = null;
-    this.network = null;
-    this.service = null;
-  }
 
   @Inject
   public WebhookJob(WebhookOutbox outgoing, SsrfGuard network, Config config) {

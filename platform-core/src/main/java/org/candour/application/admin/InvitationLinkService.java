@@ -1,6 +1,5 @@
 package org.candour.application.admin;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
@@ -33,7 +33,7 @@ import org.candour.domain.time.LondonTime;
  * partnership's first administrator gets their link from the service operator; all other users get
  * theirs from the business unit.
  */
-@ApplicationScoped
+@SingletonBean
 public class InvitationLinkService {
   private final Store store;
   private final InitialAppointmentService first;
@@ -41,17 +41,6 @@ public class InvitationLinkService {
   private final ServiceOperators operators;
   private final Casework casework;
   private final InstantSource clock;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected InvitationLinkService() {
-    this.store = null;
-    this.first = null;
-    this.recurringDuties = null;
-    this.operators = null;
-    this.casework = null;
-    this.clock = null;
-  }
 
   @Inject
   public InvitationLinkService(

@@ -1,29 +1,20 @@
 package org.candour.application.admin;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PersonId;
 
 /** The entry point to tenant administration, available only to service operators. */
-@ApplicationScoped
+@SingletonBean
 public class OperatorAccessService {
   private final ServiceOperators operators;
   private final Store store;
   private final PolicyTextService texts;
   private final InstantSource clock;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected OperatorAccessService() {
-    this.operators = null;
-    this.store = null;
-    this.texts = null;
-    this.clock = null;
-  }
 
   @Inject
   public OperatorAccessService(

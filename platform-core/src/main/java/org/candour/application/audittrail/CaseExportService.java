@@ -1,12 +1,12 @@
 package org.candour.application.audittrail;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
@@ -21,17 +21,10 @@ import org.candour.proof.ByteString;
  * Creates case exports and decision proofs: files that can be verified without this service. They
  * contain only what the caller may see, and each is written to the access log.
  */
-@ApplicationScoped
+@SingletonBean
 public class CaseExportService {
   private final QueryRunner queries;
   private final TreeHeadSigner heads;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected CaseExportService() {
-    this.queries = null;
-    this.heads = null;
-  }
 
   /** Creates a service that signs exports with the key of the given tree heads. */
   @Inject

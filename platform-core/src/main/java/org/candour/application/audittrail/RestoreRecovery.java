@@ -1,6 +1,5 @@
 package org.candour.application.audittrail;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.candour.application.auth.SessionRepository;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.mail.MailFailure;
 import org.candour.application.mail.OutboxRepository;
 import org.candour.application.request.Clocks;
@@ -32,23 +32,13 @@ import org.candour.proof.TreeHeadDirectory;
  * <p>It records the restore in each partnership's journal, repeats the erasures made since the
  * backup and signs the result. If interrupted, it resumes at the next startup.
  */
-@ApplicationScoped
+@SingletonBean
 public class RestoreRecovery {
   private final Store store;
   private final TreeHeadSigner heads;
   private final TreeHeadDirectory folder;
   private final InstantSource clock;
   private final CommandRunner runner;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected RestoreRecovery() {
-    this.store = null;
-    this.heads = null;
-    this.folder = null;
-    this.clock = null;
-    this.runner = null;
-  }
 
   @Inject
   public RestoreRecovery(

@@ -1,6 +1,5 @@
 package org.candour.application.audittrail;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.request.Clocks;
 import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.Store;
@@ -41,7 +41,7 @@ import org.candour.proof.VerificationKey;
  *
  * <p>Refuses to sign if the audit trail no longer contains what was signed before.
  */
-@ApplicationScoped
+@SingletonBean
 public class TreeHeadSigner {
   /** How often an idle partnership gets a new head, which attests that nothing was written. */
   static final Duration IDLE_INTERVAL = Duration.ofHours(24);
@@ -55,15 +55,6 @@ public class TreeHeadSigner {
   private final SigningKey key;
   private final TreeHeadDirectory folder;
   private final InstantSource clock;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected TreeHeadSigner() {
-    this.store = null;
-    this.key = null;
-    this.folder = null;
-    this.clock = null;
-  }
 
   @Inject
   public TreeHeadSigner(

@@ -2,7 +2,6 @@ package org.candour.application.auth;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.crypto.AesGcmCipher;
 import org.candour.application.crypto.Secret;
 import org.candour.application.store.Store;
@@ -28,7 +28,7 @@ import org.candour.proof.ByteString;
  * <p>A form can be read only by the same user in the same browser, and only for a few hours; its
  * key exists only in a cookie. It is never resubmitted automatically.
  */
-@ApplicationScoped
+@SingletonBean
 public class SavedFormService {
   /** The maximum number of forms per purpose, user and partnership. The oldest is evicted. */
   static final int MOST = 10;
@@ -63,14 +63,6 @@ public class SavedFormService {
   private final Store store;
   private final InstantSource clock;
   private final SessionLimits limits;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected SavedFormService() {
-    this.store = null;
-    this.clock = null;
-    this.limits = null;
-  }
 
   @Inject
   public SavedFormService(Store store, InstantSource clock, SessionLimits limits) {

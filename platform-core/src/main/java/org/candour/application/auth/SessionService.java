@@ -1,6 +1,5 @@
 package org.candour.application.auth;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +7,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.crypto.AesGcmCipher;
 import org.candour.application.crypto.Secret;
 import org.candour.application.store.Store;
@@ -18,7 +18,7 @@ import org.candour.proof.ByteString;
  * Manages browser sessions. Each is identified by the hash of a secret that only the browser holds.
  * It is looked up on every request, so ending it takes effect on all nodes at once.
  */
-@ApplicationScoped
+@SingletonBean
 public class SessionService {
   private static final String TICKET = "ticket";
   private static final int HANDLE_LENGTH = 16;
@@ -35,14 +35,6 @@ public class SessionService {
   private final Store store;
   private final InstantSource clock;
   private final SessionLimits limits;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected SessionService() {
-    this.store = null;
-    this.clock = null;
-    this.limits = null;
-  }
 
   @Inject
   public SessionService(Store store, InstantSource clock, SessionLimits limits) {

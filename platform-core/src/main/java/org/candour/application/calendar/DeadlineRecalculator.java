@@ -1,11 +1,11 @@
 package org.candour.application.calendar;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
@@ -26,7 +26,7 @@ import org.candour.engine.assessment.CaseFile;
  * <p>Each case stores the calendar it was calculated with. The work therefore resumes after any
  * interruption, and also finds cases written concurrently with the old calendar.
  */
-@ApplicationScoped
+@SingletonBean
 public class DeadlineRecalculator {
   private static final String LEASE = "reckoned-again";
   private static final int BATCH_SIZE = 200;
@@ -34,14 +34,6 @@ public class DeadlineRecalculator {
   private final Store store;
   private final ReferenceDataCache policies;
   private final InstantSource clock;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected DeadlineRecalculator() {
-    this.store = null;
-    this.policies = null;
-    this.clock = null;
-  }
 
   @Inject
   public DeadlineRecalculator(Store store, ReferenceDataCache policies, InstantSource clock) {

@@ -1,11 +1,11 @@
 package org.candour.application.comparison;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.InclusiveDateRange;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.Caller;
@@ -20,15 +20,9 @@ import org.candour.engine.scrutiny.ReviewFigures;
  * Provides the statistics that a scrutineer compares, covering only partnerships that appointed the
  * user as a scrutineer. The read is recorded in each partnership's access log.
  */
-@ApplicationScoped
+@SingletonBean
 public class ScrutinyStatisticsService {
   private final Casework casework;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected ScrutinyStatisticsService() {
-    this.casework = null;
-  }
 
   @Inject
   public ScrutinyStatisticsService(Casework casework) {

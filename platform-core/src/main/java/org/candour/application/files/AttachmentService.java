@@ -1,6 +1,5 @@
 package org.candour.application.files;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -13,6 +12,7 @@ import java.util.stream.Collectors;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
@@ -37,21 +37,12 @@ import org.candour.domain.tenancy.PartnershipId;
  * Attaches, lists, opens and erases the files of a case, step or meeting. A file is visible to the
  * users who may see the answer it belongs to.
  */
-@ApplicationScoped
+@SingletonBean
 public class AttachmentService {
   private final Store store;
   private final FileStorageConfig vault;
   private final CommandRunner runner;
   private final QueryRunner queries;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected AttachmentService() {
-    this.store = null;
-    this.vault = null;
-    this.runner = null;
-    this.queries = null;
-  }
 
   @Inject
   public AttachmentService(

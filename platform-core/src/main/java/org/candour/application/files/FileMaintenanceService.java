@@ -1,6 +1,5 @@
 package org.candour.application.files;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,6 +9,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.request.Clocks;
 import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
@@ -24,7 +24,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * Background file maintenance, run on one node at a time. It rescans files that have not been
  * virus-scanned and deletes orphaned ones.
  */
-@ApplicationScoped
+@SingletonBean
 public class FileMaintenanceService {
   private static final Logger LOG = Logger.getLogger(FileMaintenanceService.class.getName());
   private static final String LEASE = "files";
@@ -36,14 +36,6 @@ public class FileMaintenanceService {
   private final Store store;
   private final FileStorageConfig vault;
   private final InstantSource clock;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected FileMaintenanceService() {
-    this.store = null;
-    this.vault = null;
-    this.clock = null;
-  }
 
   @Inject
   public FileMaintenanceService(Store store, FileStorageConfig vault, InstantSource clock) {

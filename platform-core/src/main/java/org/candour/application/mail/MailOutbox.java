@@ -1,6 +1,5 @@
 package org.candour.application.mail;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +7,7 @@ import java.time.InstantSource;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
@@ -22,7 +22,7 @@ import org.candour.domain.time.LondonTime;
  * <p>Each is claimed first, so that only one node sends it. If that node fails, the email is
  * supplied again with the same id.
  */
-@ApplicationScoped
+@SingletonBean
 public class MailOutbox {
   private static final String LEASE = "mail";
 
@@ -34,14 +34,6 @@ public class MailOutbox {
   private final Store store;
   private final ReferenceDataCache policies;
   private final InstantSource clock;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected MailOutbox() {
-    this.store = null;
-    this.policies = null;
-    this.clock = null;
-  }
 
   @Inject
   public MailOutbox(Store store, ReferenceDataCache policies, InstantSource clock) {

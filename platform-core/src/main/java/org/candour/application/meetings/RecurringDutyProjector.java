@@ -1,11 +1,11 @@
 package org.candour.application.meetings;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
@@ -20,21 +20,13 @@ import org.candour.domain.tenancy.PartnershipId;
  *
  * <p>The passing of time writes no entries. It can only make something due or missed.
  */
-@ApplicationScoped
+@SingletonBean
 public class RecurringDutyProjector {
   private static final String LEASE = "coming-round";
 
   private final Store store;
   private final ReferenceDataCache policies;
   private final InstantSource clock;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected RecurringDutyProjector() {
-    this.store = null;
-    this.policies = null;
-    this.clock = null;
-  }
 
   @Inject
   public RecurringDutyProjector(Store store, ReferenceDataCache policies, InstantSource clock) {

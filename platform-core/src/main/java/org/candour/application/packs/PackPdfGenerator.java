@@ -1,6 +1,5 @@
 package org.candour.application.packs;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.FileStorageConfig;
 import org.candour.application.files.StoredFileService;
@@ -33,7 +33,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * Builds the PDFs of packs in the background. Partnerships take turns, one PDF each, and a lease
  * keeps each partnership to one worker on any node.
  */
-@ApplicationScoped
+@SingletonBean
 public class PackPdfGenerator {
   private static final Logger LOG = Logger.getLogger(PackPdfGenerator.class.getName());
   private static final String LEASE = "packs ";
@@ -47,15 +47,6 @@ public class PackPdfGenerator {
   private final QueryRunner queries;
   private final StoredFileService files;
   private final PackWorkTrigger errands;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected PackPdfGenerator() {
-    this.store = null;
-    this.queries = null;
-    this.files = null;
-    this.errands = null;
-  }
 
   @Inject
   public PackPdfGenerator(

@@ -1,6 +1,5 @@
 package org.candour.application.packs;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.FileStorageConfig;
@@ -29,7 +29,7 @@ import org.candour.proof.ByteString;
  * Creates, displays and downloads the packs of meetings and reviews, and stores readers' private
  * notes on them.
  */
-@ApplicationScoped
+@SingletonBean
 public class PackService {
   /** The maximum length of a note, in characters. */
   public static final int MAX_NOTE_LENGTH = 10_000;
@@ -37,14 +37,6 @@ public class PackService {
   private final QueryRunner queries;
   private final StoredFileService files;
   private final PackWorkTrigger errands;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected PackService() {
-    this.queries = null;
-    this.files = null;
-    this.errands = null;
-  }
 
   @Inject
   public PackService(

@@ -1,6 +1,5 @@
 package org.candour.application.people;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PersonCommand;
@@ -38,7 +38,7 @@ import org.candour.engine.validation.Proposal;
  * while the partnership has a business unit, and never reappoints a person who has held a role
  * there.
  */
-@ApplicationScoped
+@SingletonBean
 public class InitialAppointmentService {
   /**
    * The actor recorded for the initial appointments. No user can sign in with an id that contains
@@ -48,12 +48,6 @@ public class InitialAppointmentService {
       new Actor(new PersonId("operator of the service"), "Operator of the service");
 
   private final CommandRunner runner;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected InitialAppointmentService() {
-    this.runner = null;
-  }
 
   @Inject
   public InitialAppointmentService(Store store, ReferenceDataCache policies, InstantSource clock) {

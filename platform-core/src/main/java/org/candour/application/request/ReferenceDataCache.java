@@ -1,6 +1,5 @@
 package org.candour.application.request;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.journal.AppointmentRowMapper;
 import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.PersonRow;
@@ -29,19 +29,13 @@ import org.candour.proof.ByteString;
  * Caches each partnership's frameworks, calendars, people and appointments. Each published text is
  * parsed only once.
  */
-@ApplicationScoped
+@SingletonBean
 public class ReferenceDataCache {
   private final Map<ByteString, Framework> byHash = new ConcurrentHashMap<>();
   private final Map<CalendarKey, WorkingCalendar> calendars = new ConcurrentHashMap<>();
   private final Map<PartnershipId, ReferenceData> lastRead = new ConcurrentHashMap<>();
   private final CaseJournalCache recentJournals = new CaseJournalCache();
   private final PolicyTextService texts;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected ReferenceDataCache() {
-    this.texts = null;
-  }
 
   @Inject
   public ReferenceDataCache(PolicyTextService texts) {

@@ -1,12 +1,12 @@
 package org.candour.application.webhooks;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.crypto.PartnershipKeys;
 import org.candour.application.mail.OutboxDelivery;
 import org.candour.application.mail.OutboxRepository;
@@ -26,7 +26,7 @@ import org.candour.engine.Engine;
  * Supplies due webhook messages from the outbox to the delivery job, one at a time. Each is claimed
  * first, like an email, so that only one node delivers it.
  */
-@ApplicationScoped
+@SingletonBean
 public class WebhookOutbox {
   private static final String LEASE = "callbacks";
 
@@ -34,15 +34,6 @@ public class WebhookOutbox {
   private final ReferenceDataCache policies;
   private final InstantSource clock;
   private final PartnershipKeys keys;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected WebhookOutbox() {
-    this.store = null;
-    this.policies = null;
-    this.clock = null;
-    this.keys = null;
-  }
 
   @Inject
   public WebhookOutbox(

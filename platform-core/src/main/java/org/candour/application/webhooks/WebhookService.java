@@ -1,6 +1,5 @@
 package org.candour.application.webhooks;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
@@ -35,7 +35,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.SpellingSuggester;
 
 /** Lets the business unit manage the webhooks that are notified when a case changes. */
-@ApplicationScoped
+@SingletonBean
 public class WebhookService {
   /** The kind of the initial message, which tests that the endpoint is reachable. */
   static final String INITIAL_MESSAGE_KIND = "program-told";
@@ -49,15 +49,6 @@ public class WebhookService {
   private final QueryRunner queries;
   private final PartnershipKeys keys;
   private final SsrfGuard network;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected WebhookService() {
-    this.runner = null;
-    this.queries = null;
-    this.keys = null;
-    this.network = null;
-  }
 
   @Inject
   public WebhookService(

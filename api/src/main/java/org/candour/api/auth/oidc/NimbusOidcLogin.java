@@ -14,7 +14,6 @@ import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.LogoutRequest;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.net.URI;
 import java.time.Duration;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.api.auth.TokenProfileParser;
 import org.candour.application.auth.SessionLimits;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.people.AccountProfile;
 import org.candour.http.LoginFailedException;
 import org.candour.http.LoginFailedException.Why;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Discovery runs at the first sign-in and is retried until it succeeds, so the service can start
  * while the provider is unavailable.
  */
-@ApplicationScoped
+@SingletonBean
 public class NimbusOidcLogin implements OidcLogin {
   /** Allowance for clock skew and for the time taken to redeem the code. */
   private static final Duration LEEWAY = Duration.ofMinutes(2);
@@ -50,14 +50,6 @@ public class NimbusOidcLogin implements OidcLogin {
   private final Optional<OidcSettings> settings;
   private final InstantSource clock;
   private volatile @Nullable OidcProviderClient provider;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected NimbusOidcLogin() {
-    this.address = null;
-    this.settings = Optional.empty();
-    this.clock = null;
-  }
 
   @Inject
   public NimbusOidcLogin(Config config, SessionLimits limits, InstantSource clock) {

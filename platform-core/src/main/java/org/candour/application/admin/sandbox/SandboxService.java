@@ -1,6 +1,5 @@
 package org.candour.application.admin.sandbox;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.admin.TenantProvisioner;
+import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
@@ -47,7 +47,7 @@ import org.candour.proof.ByteString;
  * with a role in a partnership may enter its sandbox, where they have only the identity of that
  * demo user.
  */
-@ApplicationScoped
+@SingletonBean
 public class SandboxService {
   /** The offset back from a deadline, which falls at midnight, to the morning of its last day. */
   private static final Duration LAST_MORNING = Duration.ofHours(15);
@@ -58,17 +58,6 @@ public class SandboxService {
   private final InitialAppointmentService first;
   private final RecurringDutyProjector recurringDuties;
   private final InstantSource clock;
-
-  /** Required by CDI for its client proxy. */
-  @SuppressWarnings("NullAway")
-  protected SandboxService() {
-    this.store = null;
-    this.texts = null;
-    this.casework = null;
-    this.first = null;
-    this.recurringDuties = null;
-    this.clock = null;
-  }
 
   @Inject
   public SandboxService(
