@@ -3,9 +3,8 @@ package org.candour.deploy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.candour.deploy.database.BackupDatabaseAccount;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.EmbeddedDatabase;
@@ -32,13 +31,7 @@ final class BackupCommand {
   /** Optional last argument of {@code restore}: restores for the release that made the backup. */
   static final String AS_IT_WAS = "as-it-was";
 
-  /** The class implementing each command, loaded from the application's libraries. */
-  static final Map<String, String> WORK =
-      Map.of(
-          BACKUP, "org.candour.persistence.backup.DatabaseBackup",
-          RESTORE, "org.candour.persistence.backup.DatabaseRestore");
-
-  private static final int EXIT_FAILURE = 2;
+  static final int EXIT_FAILURE = 2;
 
   private final LauncherSettings settings;
   private final Installation installation;
@@ -55,7 +48,7 @@ final class BackupCommand {
 
   /** Returns whether the first argument is {@code backup} or {@code restore}. */
   static boolean isRequested(String... arguments) {
-    return arguments.length > 0 && WORK.containsKey(arguments[0]);
+    return arguments.length > 0 && Set.of(BACKUP, RESTORE).contains(arguments[0]);
   }
 
   static int run(List<String> arguments, LauncherSettings settings) {
@@ -71,13 +64,13 @@ final class BackupCommand {
       return new BackupCommand(settings, Installation.ofThisJar(), arguments).run();
     } catch (StartupException e) {
       System.err.println("Nothing was done. " + e.getMessage());
-    } catch (ReflectiveOperationException | IOException e) {
+    } catch (ApplicationToolException | IOException e) {
       System.err.println("Nothing was done, for a reason that is not known: " + e);
     }
     return EXIT_FAILURE;
   }
 
-  private int run() throws StartupException, ReflectiveOperationException, IOException {
+  private int run() throws StartupException, ApplicationToolException, IOException {
     boolean backup = arguments.get(0).equals(BACKUP);
     Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
     if (settings.find("candour.db.url").isPresent()) {
@@ -107,26 +100,20 @@ final class BackupCommand {
   }
 
   private int runAgainst(DatabaseLogin reader, Path home)
-      throws ReflectiveOperationException, IOException {
+      throws StartupException, ApplicationToolException, IOException {
     String folder = arguments.get(1);
-    List<String> commandArguments =
-        new ArrayList<>(
-            List.of(
-                reader.url(),
-                reader.user(),
-                reader.password(),
-                folder,
-                TreeHeadSettings.folder(settings, home).toString(),
-                arguments.size() > 2 ? arguments.get(2) : folder.replaceFirst("/+$", "") + "-keys",
-                TreeHeadSettings.keyPath(settings, home).toString(),
-                FileSettings.keyPath(settings, home).toString()));
-    if (forOriginalRelease) {
-      commandArguments.add(AS_IT_WAS);
+    String keys =
+        arguments.size() > 2 ? arguments.get(2) : folder.replaceFirst("/+$", "") + "-keys";
+    Path heads = TreeHeadSettings.folder(settings, home);
+    Path headsKey = TreeHeadSettings.keyPath(settings, home);
+    Path filesKey = FileSettings.keyPath(settings, home);
+    if (arguments.get(0).equals(BACKUP)) {
+      return ApplicationBridge.call(
+          installation, tools -> tools.backUp(reader, folder, heads, keys, headsKey, filesKey));
     }
-    return Integer.parseInt(
-        SchemaMigrationLauncher.runDatabaseTool(
-            installation.libraries(),
-            String.valueOf(WORK.get(arguments.get(0))),
-            commandArguments.toArray(String[]::new)));
+    String mode = forOriginalRelease ? AS_IT_WAS : "";
+    return ApplicationBridge.call(
+        installation,
+        tools -> tools.restore(reader, folder, heads, keys, headsKey, filesKey, mode));
   }
 }

@@ -40,6 +40,11 @@ public record Installation(Path folder) {
     return folder.resolve("lib/candour");
   }
 
+  /** Returns the directory of the application's own classes. */
+  Path classes() {
+    return application().resolve("WEB-INF/classes");
+  }
+
   /** Returns the application's library directory, which includes the migrations. */
   Path libraries() {
     return application().resolve("WEB-INF/lib");

@@ -82,7 +82,7 @@ final class MigratedDatabase implements AutoCloseable {
       DatabaseLogin runtime,
       PreUpgradeBackup before)
       throws StartupException {
-    String url = SchemaMigrationLauncher.migrate(installation.libraries(), owner, runtime, before);
+    String url = SchemaMigrationLauncher.migrate(installation, owner, runtime, before);
     return new DatabaseLogin(url, runtime.user(), runtime.password());
   }
 

@@ -3,9 +3,8 @@ package org.candour.deploy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.FileSettings;
@@ -25,10 +24,6 @@ final class PartnershipTransferCommand {
   static final String EXPORT = "export";
   static final String IMPORT = "import";
 
-  private static final Map<String, String> WORK =
-      Map.of(
-          EXPORT, "org.candour.persistence.backup.PartnershipExport",
-          IMPORT, "org.candour.persistence.backup.PartnershipImport");
   private static final int EXIT_FAILURE = 2;
 
   private final LauncherSettings settings;
@@ -41,7 +36,7 @@ final class PartnershipTransferCommand {
 
   /** Returns whether the first argument is {@code export} or {@code import}. */
   static boolean isRequested(String... arguments) {
-    return arguments.length > 0 && WORK.containsKey(arguments[0]);
+    return arguments.length > 0 && Set.of(EXPORT, IMPORT).contains(arguments[0]);
   }
 
   static int run(List<String> arguments, LauncherSettings settings) {
@@ -57,14 +52,14 @@ final class PartnershipTransferCommand {
           .run(arguments, exports);
     } catch (StartupException e) {
       System.err.println("Nothing was done. " + e.getMessage());
-    } catch (ReflectiveOperationException | IOException e) {
+    } catch (ApplicationToolException | IOException e) {
       System.err.println("Nothing was done, for a reason that is not known: " + e);
     }
     return EXIT_FAILURE;
   }
 
   private int run(List<String> arguments, boolean exports)
-      throws StartupException, ReflectiveOperationException, IOException {
+      throws StartupException, ApplicationToolException, IOException {
     Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
     if (exports && settings.find("candour.db.url").isPresent()) {
       // no migration: the service may be running, possibly on another release
@@ -90,20 +85,18 @@ final class PartnershipTransferCommand {
   }
 
   private int call(List<String> arguments, DatabaseLogin owner, Path home)
-      throws ReflectiveOperationException, IOException {
-    String work = arguments.get(0);
-    List<String> all =
-        new ArrayList<>(List.of(owner.url(), owner.user(), owner.password(), arguments.get(1)));
-    all.add(
-        work.equals(EXPORT)
-            ? arguments.get(2)
-            : TreeHeadSettings.folder(settings, home).toString());
-    all.add(FileSettings.keyPath(settings, home).toString());
-    if (work.equals(EXPORT)) {
-      all.add(TreeHeadSettings.keyPath(settings, home).toString());
+      throws StartupException, ApplicationToolException, IOException {
+    Path filesKey = FileSettings.keyPath(settings, home);
+    if (arguments.get(0).equals(EXPORT)) {
+      Path headsKey = TreeHeadSettings.keyPath(settings, home);
+      return ApplicationBridge.call(
+          installation,
+          tools ->
+              tools.exportPartnership(
+                  owner, arguments.get(1), arguments.get(2), filesKey, headsKey));
     }
-    return Integer.parseInt(
-        SchemaMigrationLauncher.runDatabaseTool(
-            installation.libraries(), String.valueOf(WORK.get(work)), all.toArray(String[]::new)));
+    Path heads = TreeHeadSettings.folder(settings, home);
+    return ApplicationBridge.call(
+        installation, tools -> tools.importPartnership(owner, arguments.get(1), heads, filesKey));
   }
 }

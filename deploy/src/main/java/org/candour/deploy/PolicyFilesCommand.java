@@ -1,9 +1,6 @@
 package org.candour.deploy;
 
 import java.io.IOException;
-import java.io.PrintStream;
-import java.lang.reflect.InvocationTargetException;
-import java.net.URLClassLoader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +13,6 @@ import org.candour.deploy.settings.StartupException;
  */
 final class PolicyFilesCommand {
   static final String COMMAND = "policy";
-  private static final String COMMAND_CLASS = "org.candour.config.cli.PolicyCommand";
   private static final int EXIT_FAILURE = 2;
 
   private PolicyFilesCommand() {}
@@ -25,30 +21,18 @@ final class PolicyFilesCommand {
     Map<String, String> service = new HashMap<>();
     settings.find("candour.service").ifPresent(address -> service.put("address", address));
     settings.find("candour.token").ifPresent(token -> service.put("token", token));
-    Thread thread = Thread.currentThread();
-    ClassLoader before = thread.getContextClassLoader();
-    try (URLClassLoader loader =
-        new URLClassLoader(
-            SchemaMigrationLauncher.jars(Installation.ofThisJar().libraries()),
-            ClassLoader.getPlatformClassLoader())) {
-      thread.setContextClassLoader(
-          loader); // the calendars load their parts through the context class loader
-      return (int)
-          loader
-              .loadClass(COMMAND_CLASS)
-              .getMethod("run", List.class, Map.class, PrintStream.class)
-              .invoke(null, List.copyOf(arguments), service, System.out);
+    try {
+      return ApplicationBridge.call(
+          Installation.ofThisJar(), tools -> tools.runPolicyCommand(arguments, service));
     } catch (StartupException e) {
       System.err.println(e.getMessage());
-    } catch (InvocationTargetException e) {
+    } catch (ApplicationToolException e) {
       System.err.println(
           "It could not be done, by a fault of this program and not of yours. Please report it with"
               + " this: "
               + e.getCause());
-    } catch (ReflectiveOperationException | IOException e) {
+    } catch (IOException e) {
       System.err.println("It could not be done, for a reason that is not known: " + e);
-    } finally {
-      thread.setContextClassLoader(before);
     }
     return EXIT_FAILURE;
   }

@@ -36,23 +36,13 @@ record PreUpgradeBackup(LauncherSettings settings, Path home, int kept) {
         settings, home, settings.number(KEPT, externalDatabase ? 0 : DEFAULT, 0, 99));
   }
 
-  /** Runs the backup using the application's libraries. */
-  @FunctionalInterface
-  interface BackupRunner {
-    /**
-     * Returns the exit code: 0 on success, 1 if backed up but the audit trail is not intact, 2 on
-     * failure.
-     */
-    String backUp(String... arguments) throws ReflectiveOperationException;
-  }
-
   /**
    * Makes the backup and prunes older ones.
    *
    * @param schema the current schema version
    */
-  void save(String schema, DatabaseLogin owner, BackupRunner work)
-      throws StartupException, ReflectiveOperationException, IOException {
+  void save(String schema, DatabaseLogin owner, ApplicationTools tools)
+      throws StartupException, IOException {
     System.out.println("An earlier release left this database, at version " + schema + ".");
     if (kept == 0) {
       System.out.println(
@@ -61,17 +51,15 @@ record PreUpgradeBackup(LauncherSettings settings, Path home, int kept) {
     }
     Path all = home.resolve("backups");
     Path copy = all.resolve(NAME + LocalDateTime.now(ZoneId.systemDefault()).format(MOMENT));
-    String exitCode =
-        work.backUp(
-            owner.url(),
-            owner.user(),
-            owner.password(),
+    int exitCode =
+        tools.backUp(
+            owner,
             copy.toString(),
-            TreeHeadSettings.folder(settings, home).toString(),
+            TreeHeadSettings.folder(settings, home),
             BackupCommand.NO_KEYS,
-            TreeHeadSettings.keyPath(settings, home).toString(),
-            FileSettings.keyPath(settings, home).toString());
-    if (exitCode.equals("2") || new DiskSpace(home).isFull()) {
+            TreeHeadSettings.keyPath(settings, home),
+            FileSettings.keyPath(settings, home));
+    if (exitCode == BackupCommand.EXIT_FAILURE || new DiskSpace(home).isFull()) {
       BackupRetention.remove(copy);
       throw new StartupException(
           "Before an upgrade the data is saved, and that could not be done, so nothing was changed."

@@ -1,8 +1,6 @@
 package org.candour.deploy;
 
 import java.io.IOException;
-import java.net.URLClassLoader;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,8 +13,6 @@ import org.candour.deploy.settings.StartupException;
  * in the application's libraries.
  */
 final class UnknownSettingWarner {
-  private static final String NEAREST = "org.candour.domain.rule.SpellingSuggester";
-
   /** The common prefix, which is ignored when comparing names. */
   private static final String PREFIX = "candour.";
 
@@ -43,18 +39,13 @@ final class UnknownSettingWarner {
             .filter(setting -> setting.startsWith(PREFIX) == ours)
             .map(setting -> ours ? setting.substring(PREFIX.length()) : setting)
             .toList();
-    try (URLClassLoader loader =
-        new URLClassLoader(
-            SchemaMigrationLauncher.jars(Installation.ofThisJar().libraries()),
-            ClassLoader.getPlatformClassLoader())) {
-      Optional<?> nearest =
-          (Optional<?>)
-              loader
-                  .loadClass(NEAREST)
-                  .getMethod("to", String.class, Collection.class)
-                  .invoke(null, ours ? normalised.substring(PREFIX.length()) : normalised, known);
+    String input = ours ? normalised.substring(PREFIX.length()) : normalised;
+    try {
+      Optional<String> nearest =
+          ApplicationBridge.call(
+              Installation.ofThisJar(), tools -> tools.suggestSpelling(input, known));
       return nearest.map(word -> (ours ? PREFIX : "") + word);
-    } catch (IOException | ReflectiveOperationException | StartupException e) {
+    } catch (IOException | ApplicationToolException | StartupException e) {
       return Optional.empty(); // the warning is still printed, without a suggestion
     }
   }

@@ -1,13 +1,11 @@
 package org.candour.deploy;
 
 import java.io.IOException;
-import java.io.PrintStream;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
@@ -23,8 +21,6 @@ import org.candour.deploy.settings.TreeHeadSettings;
  */
 final class VerifyCommand {
   static final String COMMAND = "verify";
-  private static final String FILES = "org.candour.proof.Verify";
-  private static final String RECORD = "org.candour.persistence.AuditTrailCheckCommand";
   private static final int EXIT_NOT_CHECKED = 2;
 
   private final LauncherSettings settings;
@@ -44,7 +40,7 @@ final class VerifyCommand {
           : check.verifyPartnerships(arguments);
     } catch (StartupException e) {
       System.err.println("The record was not checked. " + e.getMessage());
-    } catch (ReflectiveOperationException | IOException e) {
+    } catch (ApplicationToolException | IOException e) {
       System.err.println("The record was not checked, for a reason that is not known: " + e);
     }
     return EXIT_NOT_CHECKED;
@@ -55,31 +51,20 @@ final class VerifyCommand {
     return argument.startsWith("--") || argument.contains(".") || argument.contains("/");
   }
 
-  private int verifyFiles(List<String> arguments) throws ReflectiveOperationException, IOException {
-    try (URLClassLoader loader = loader()) {
-      return (int)
-          loader
-              .loadClass(FILES)
-              .getMethod("run", List.class, PrintStream.class)
-              .invoke(null, List.copyOf(arguments), System.out);
-    }
-  }
-
-  private URLClassLoader loader() throws IOException {
-    return new URLClassLoader(
-        SchemaMigrationLauncher.jars(installation.libraries()),
-        ClassLoader.getPlatformClassLoader());
+  private int verifyFiles(List<String> arguments)
+      throws StartupException, ApplicationToolException, IOException {
+    return ApplicationBridge.call(installation, tools -> tools.verifyFiles(arguments));
   }
 
   private int verifyPartnerships(List<String> wanted)
-      throws StartupException, ReflectiveOperationException, IOException {
+      throws StartupException, ApplicationToolException, IOException {
     Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
     if (settings.find("candour.db.url").isPresent()) {
       String url = "candour.db.url";
       return read(
           wanted,
           TreeHeadSettings.folder(settings, folder),
-          List.of(
+          new DatabaseLogin(
               settings.require(url, url),
               settings.require("candour.db.user", url),
               settings.require("candour.db.password", url)));
@@ -94,20 +79,16 @@ final class VerifyCommand {
       return read(
           wanted,
           TreeHeadSettings.folder(settings, home.folder()),
-          List.of(
+          new DatabaseLogin(
               String.valueOf(access.get("candour.jdbc.url")),
               String.valueOf(access.get("candour.jdbc.user")),
               String.valueOf(access.get("candour.jdbc.password"))));
     }
   }
 
-  private int read(List<String> wanted, Path heads, List<String> access)
-      throws ReflectiveOperationException, IOException {
-    List<String> arguments = new ArrayList<>(access);
-    arguments.add(String.join(",", wanted));
-    arguments.add(heads.toString());
-    return Integer.parseInt(
-        SchemaMigrationLauncher.runDatabaseTool(
-            installation.libraries(), RECORD, arguments.toArray(String[]::new)));
+  private int read(List<String> wanted, Path heads, DatabaseLogin login)
+      throws StartupException, ApplicationToolException, IOException {
+    return ApplicationBridge.call(
+        installation, tools -> tools.verifyPartnerships(login, wanted, heads));
   }
 }

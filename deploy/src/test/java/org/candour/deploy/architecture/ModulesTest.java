@@ -36,6 +36,7 @@ class ModulesTest {
    */
   private static final String[] INSIDE_THE_SERVER = {
     "org.candour.deploy.admin..",
+    "org.candour.deploy.tools..",
     "org.candour.deploy.jobs..",
     "org.candour.deploy.demo..",
     "org.candour.deploy.audittrail..",

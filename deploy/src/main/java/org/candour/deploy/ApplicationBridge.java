@@ -1,0 +1,87 @@
+package org.candour.deploy;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.settings.StartupException;
+
+/**
+ * Gives the launcher access to the {@link ApplicationTools}. They run in a temporary, isolated
+ * class loader, so that the server does not see the application's libraries twice.
+ */
+final class ApplicationBridge {
+  private static final String ENTRY_POINT = "org.candour.deploy.tools.ApplicationEntryPoint";
+
+  /** The types that both sides use, and which must therefore be loaded only once. */
+  private static final Map<String, Class<?>> SHARED_TYPES =
+      Map.of(
+          ApplicationTools.class.getName(),
+          ApplicationTools.class,
+          DatabaseLogin.class.getName(),
+          DatabaseLogin.class);
+
+  /** Work that uses the tools. They are valid only until it returns. */
+  @FunctionalInterface
+  interface Task<T> {
+    T run(ApplicationTools tools) throws StartupException, IOException;
+  }
+
+  private ApplicationBridge() {}
+
+  /** Runs a task with the tools of an installation and returns its result. */
+  static <T> T call(Installation installation, Task<T> task)
+      throws StartupException, IOException, ApplicationToolException {
+    Thread thread = Thread.currentThread();
+    ClassLoader previousLoader = thread.getContextClassLoader();
+    try (URLClassLoader loader = new IsolatedClassLoader(classPath(installation))) {
+      thread.setContextClassLoader(loader); // some libraries find their services through it
+      try (ApplicationTools tools =
+          loader
+              .loadClass(ENTRY_POINT)
+              .asSubclass(ApplicationTools.class)
+              .getConstructor()
+              .newInstance()) {
+        return task.run(tools);
+      } catch (ReflectiveOperationException | RuntimeException | Error e) {
+        // includes errors: an uncaught one would exit with 1, which reports a damaged audit trail
+        throw new ApplicationToolException(e);
+      }
+    } finally {
+      thread.setContextClassLoader(previousLoader);
+    }
+  }
+
+  private static URL[] classPath(Installation installation) throws IOException {
+    List<URL> urls = new ArrayList<>();
+    urls.add(installation.classes().toUri().toURL());
+    try (Stream<Path> files = Files.list(installation.libraries())) {
+      for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).sorted().toList()) {
+        urls.add(jar.toUri().toURL());
+      }
+    }
+    return urls.toArray(URL[]::new);
+  }
+
+  private static final class IsolatedClassLoader extends URLClassLoader {
+    static {
+      registerAsParallelCapable();
+    }
+
+    IsolatedClassLoader(URL[] classPath) {
+      super(classPath, ClassLoader.getPlatformClassLoader());
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+      Class<?> shared = SHARED_TYPES.get(name);
+      return shared != null ? shared : super.findClass(name);
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package org.candour.deploy;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.deploy.database.DatabaseLogin;
+
+/**
+ * The application code that the launcher runs outside the server, through {@link
+ * ApplicationBridge}. Methods that return an {@code int} return the command's exit code.
+ *
+ * <p>Calls cross a class loader boundary, so signatures use only JDK types and {@link
+ * DatabaseLogin}.
+ */
+public interface ApplicationTools extends AutoCloseable {
+  /**
+   * Returns the schema version if an earlier release left the database, otherwise an empty string.
+   */
+  String outdatedSchemaVersion(DatabaseLogin owner);
+
+  /** Migrates the schema and grants the runtime user its privileges. */
+  void migrate(DatabaseLogin owner, DatabaseLogin runtime);
+
+  /** Returns the warnings to print at startup, one per line. */
+  String startupWarnings(DatabaseLogin owner, Path filesKey);
+
+  /** Returns the JDBC URL with the connection options that the store requires. */
+  String connectionUrl(String url, DatabaseLogin owner);
+
+  /** Backs up all data to {@code folder} and the keys to {@code keys}. */
+  int backUp(
+      DatabaseLogin login, String folder, Path heads, String keys, Path headsKey, Path filesKey);
+
+  /**
+   * Restores a backup.
+   *
+   * @param mode {@code as-it-was} to restore for the release that made the backup, otherwise empty
+   */
+  int restore(
+      DatabaseLogin login,
+      String folder,
+      Path heads,
+      String keys,
+      Path headsKey,
+      Path filesKey,
+      String mode);
+
+  /** Writes all of a partnership's data to a file. */
+  int exportPartnership(
+      DatabaseLogin owner, String partnership, String file, Path filesKey, Path headsKey);
+
+  /** Loads an exported partnership. */
+  int importPartnership(DatabaseLogin owner, String file, Path heads, Path filesKey);
+
+  /** Verifies the audit trail of the named partnerships, or of all if none is named. */
+  int verifyPartnerships(DatabaseLogin login, List<String> partnerships, Path heads);
+
+  /** Verifies exported files. */
+  int verifyFiles(List<String> arguments);
+
+  /** Runs the {@code policy} command. */
+  int runPolicyCommand(List<String> arguments, Map<String, String> service);
+
+  /** Returns the known word that the input is probably a misspelling of. */
+  Optional<String> suggestSpelling(String input, List<String> known);
+
+  /** Stops the JDBC driver's background thread. */
+  @Override
+  void close();
+}

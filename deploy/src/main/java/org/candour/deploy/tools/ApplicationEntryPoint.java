@@ -1,0 +1,155 @@
+package org.candour.deploy.tools;
+
+import com.mysql.cj.jdbc.AbandonedConnectionCleanupThread;
+import com.mysql.cj.jdbc.Driver;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.cli.PolicyCommand;
+import org.candour.deploy.ApplicationTools;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.domain.rule.SpellingSuggester;
+import org.candour.persistence.AuditTrailCheckCommand;
+import org.candour.persistence.Schema;
+import org.candour.persistence.StartupCheck;
+import org.candour.persistence.backup.DatabaseBackup;
+import org.candour.persistence.backup.DatabaseRestore;
+import org.candour.persistence.backup.PartnershipExport;
+import org.candour.persistence.backup.PartnershipImport;
+import org.candour.proof.Verify;
+
+/**
+ * Implements the launcher's tools. It is the only application class that the launcher loads by
+ * name.
+ */
+public final class ApplicationEntryPoint implements ApplicationTools {
+  /** Registers the JDBC driver, because one registered by another class loader is not visible. */
+  public ApplicationEntryPoint() throws ClassNotFoundException {
+    Class.forName(Driver.class.getName());
+  }
+
+  @Override
+  public String outdatedSchemaVersion(DatabaseLogin owner) {
+    return Schema.behind(owner.url(), owner.user(), owner.password());
+  }
+
+  @Override
+  public void migrate(DatabaseLogin owner, DatabaseLogin runtime) {
+    Schema.bringUp(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
+  }
+
+  @Override
+  public String startupWarnings(DatabaseLogin owner, Path filesKey) {
+    try {
+      return StartupCheck.run(owner.url(), owner.user(), owner.password(), filesKey.toString());
+    } catch (SQLException | IOException e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public String connectionUrl(String url, DatabaseLogin owner) {
+    try {
+      return Schema.address(url, owner.user(), owner.password());
+    } catch (SQLException e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public int backUp(
+      DatabaseLogin login, String folder, Path heads, String keys, Path headsKey, Path filesKey) {
+    return Integer.parseInt(
+        DatabaseBackup.run(
+            login.url(),
+            login.user(),
+            login.password(),
+            folder,
+            heads.toString(),
+            keys,
+            headsKey.toString(),
+            filesKey.toString()));
+  }
+
+  @Override
+  public int restore(
+      DatabaseLogin login,
+      String folder,
+      Path heads,
+      String keys,
+      Path headsKey,
+      Path filesKey,
+      String mode) {
+    return Integer.parseInt(
+        DatabaseRestore.run(
+            login.url(),
+            login.user(),
+            login.password(),
+            folder,
+            heads.toString(),
+            keys,
+            headsKey.toString(),
+            filesKey.toString(),
+            mode));
+  }
+
+  @Override
+  public int exportPartnership(
+      DatabaseLogin owner, String partnership, String file, Path filesKey, Path headsKey) {
+    return Integer.parseInt(
+        PartnershipExport.run(
+            owner.url(),
+            owner.user(),
+            owner.password(),
+            partnership,
+            file,
+            filesKey.toString(),
+            headsKey.toString()));
+  }
+
+  @Override
+  public int importPartnership(DatabaseLogin owner, String file, Path heads, Path filesKey) {
+    return Integer.parseInt(
+        PartnershipImport.run(
+            owner.url(),
+            owner.user(),
+            owner.password(),
+            file,
+            heads.toString(),
+            filesKey.toString()));
+  }
+
+  @Override
+  public int verifyPartnerships(DatabaseLogin login, List<String> partnerships, Path heads) {
+    return Integer.parseInt(
+        AuditTrailCheckCommand.run(
+            login.url(),
+            login.user(),
+            login.password(),
+            String.join(",", partnerships),
+            heads.toString()));
+  }
+
+  @Override
+  public int verifyFiles(List<String> arguments) {
+    return Verify.run(List.copyOf(arguments), System.out);
+  }
+
+  @Override
+  public int runPolicyCommand(List<String> arguments, Map<String, String> service) {
+    return PolicyCommand.run(List.copyOf(arguments), service, System.out);
+  }
+
+  @Override
+  public Optional<String> suggestSpelling(String input, List<String> known) {
+    return SpellingSuggester.to(input, known);
+  }
+
+  @Override
+  public void close() {
+    AbandonedConnectionCleanupThread.checkedShutdown();
+  }
+}
