@@ -114,10 +114,12 @@ examples:
 
   what-is-notified:
     name: The national Panel is told where abuse is known or suspected, and a death in care is told in any case
-    rules: [DU-E-02, DU-E-03]
+    rules: [DU-E-02, DU-E-03, DU-K-01, DU-K-02]
     review: child-rapid-review
-    facts: { died: no, looked-after: no }
+    facts: { died: no, seriously-harmed: yes, looked-after: no }
     rows:
+      - { name: A child who was not harmed, facts: { abuse: known, seriously-harmed: no }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: not asked } } }
+      - { facts: { abuse: known, died: yes, seriously-harmed: no }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: open } } }
       - { facts: { abuse: suspected }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: open, care-death-notice: not asked } } }
       - { facts: { abuse: known }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: open } } }
       - { facts: { abuse: neither }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { national-notification: not asked } } }
@@ -148,12 +150,14 @@ examples:
 
   scoping-letter:
     name: The letter asks every agency to secure its records, and is late on the third day
-    rules: [DU-H-02]
+    rules: [DU-H-02, DU-L-04, DU-L-09]
     from: child-referred
     rows:
       - { when: { at: 2026-03-04, do: scoping-sent, answers: { records-clause: no } }, then: { refused: [DU-L-04] } }
       - { when: { at: 2026-03-04, do: scoping-sent, without: records-clause }, then: { refused: [DU-L-04] } }
       - { when: { at: 2026-03-05, do: scoping-sent }, then: { marked: { late: [DU-H-02] } } }
+      - { when: { at: 2026-03-04, do: scoping-sent, answers: { letter-outline: no } }, then: { marked: { note: [DU-L-09] } } }
+      - { when: { at: 2026-03-04, do: scoping-sent, without: letter-outline }, then: { marked: { note: [DU-L-09] } } }
 
   before-scoping:
     name: What comes after scoping takes a reason to be done sooner, and nothing is decided before it
@@ -169,19 +173,22 @@ examples:
 
   returns:
     name: An agency returns its template, or says that it holds nothing or was not involved
-    rules: [DU-H-03]
+    rules: [DU-H-03, DU-L-01, DU-L-02, DU-L-03]
     from: scoping-sent
     given: [{ involve: [housing, education] }]
     rows:
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return }, then: { steps: { scoping-returned: open }, marked: { late: none, note: none } } }
       - { when: { at: 2026-03-12, by: housing, do: scoping-returned, answer: return }, then: { marked: { late: [DU-H-03] } } }
-      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: nothing-held, without: [records-secured, records-keeper] }, then: { marked: { note: none } } }
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: nothing-held, without: [basic-facts, involvement, records-secured, records-keeper] }, then: { marked: { note: none } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: not-involved }, then: { steps: { scoping-returned: open } } }
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: basic-facts }, then: { marked: { note: [DU-L-02] } } }
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: involvement }, then: { marked: { note: [DU-L-02] } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-secured }, then: { marked: { note: [DU-L-03] } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-keeper }, then: { marked: { note: [DU-L-03] } } }
 
   pack:
     name: A pack without one of its three kinds of document is noted
+    rules: [DU-M-01]
     from: scoping-sent
     rows:
       - { when: { do: pack-shared }, then: { marked: { note: none }, tells: { pack-shared: [Rapid Review meeting] } } }
@@ -225,8 +232,8 @@ examples:
     rules: [DU-I-01]
     from: meeting-day
     rows:
-      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { rapid-review: met, fuller-information: open, reviewer-commissioned: waits } } }
-      - { when: { decide: rapid-review, option: alternative, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { fuller-information: open, reviewer-commissioned: not asked, method-agreed: not asked } } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { rapid-review: met, fuller-information: waits, reviewer-commissioned: waits } } }
+      - { when: { decide: rapid-review, option: alternative, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { fuller-information: waits, reviewer-commissioned: not asked, method-agreed: not asked } } }
       - { when: { decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { fuller-information: not asked, reviewer-commissioned: not asked, national-panel: waits } } }
       - { when: { decide: rapid-review, option: cspr, by: partnership-chair }, then: { refused: [DU-I-01] } }
       - { name: Two from the council and two from the police without health decide nothing, when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/local-authority/2, rapid-review-meeting/police, rapid-review-meeting/police/2] }, then: { refused: [DU-C-01] } }
@@ -298,7 +305,6 @@ examples:
       - { name: Not with a reason either, when: { do: template-to-panel, why: There is no time to wait. }, then: { refused: [DU-K-03] } }
       - { when: { do: others-informed }, then: { refused: [DU-K-04] } }
       - { when: { do: fuller-information }, then: { refused: [DU-G-05] } }
-      - { name: Not with a reason either, when: { do: fuller-information, why: There is no time to wait. }, then: { refused: [DU-G-05] } }
 
   independent-chair:
     name: The Independent Chair is asked, and holds nothing up
@@ -320,8 +326,8 @@ examples:
     rows:
       - { when: { do: reviewer-commissioned }, then: { refused: [DU-I-02] } }
       - { when: { do: reviewer-commissioned, why: The decision to review is the partners' own in law. }, then: { marked: { overridden: [DU-I-02] } } }
-      - { when: { endorse: national-panel, outcome: endorses }, then: { steps: { reviewer-commissioned: open, method-agreed: waits } } }
-      - { when: { endorse: national-panel, outcome: accepts-as-complete }, then: { steps: { rapid-review: met, reviewer-commissioned: not asked } } }
+      - { when: { endorse: national-panel, outcome: endorses }, then: { steps: { reviewer-commissioned: open, fuller-information: open, method-agreed: waits } } }
+      - { name: "Once it is accepted as complete it ends, and only others are told", when: { endorse: national-panel, outcome: accepts-as-complete }, then: { steps: { rapid-review: met, reviewer-commissioned: not asked, fuller-information: not asked, meeting-date-set: not asked, others-informed: open } } }
       - { when: { endorse: national-panel, outcome: does-not-endorse }, then: { steps: { rapid-review: returned } } }
 
   no-answer-before-the-template:
@@ -498,7 +504,7 @@ examples:
 
   scoping-in:
     name: Each agency returns its scoping, or says that it holds nothing or was not involved
-    rules: [DU-H-09]
+    rules: [DU-H-09, DU-L-06]
     from: scoping-out
     given: [{ involve: [housing, education] }]
     rows:
@@ -669,12 +675,19 @@ examples:
     then: { steps: { imrs-returned: open }, tells: { imrs-asked: [each agency involved] } }
 
   imrs:
-    name: An agency's own review is by somebody independent of the case and keeps to the format
+    name: An agency's own review is by somebody independent of the case and has every part of the format, written here or attached
+    rules: [DU-L-07, DU-L-08]
     from: imrs-asked
     rows:
       - { when: { by: housing, do: imrs-returned }, then: { steps: { imrs-returned: open } } }
       - { when: { by: housing, do: imrs-returned, answers: { author-independent: no } }, then: { refused: [DU-L-07] } }
       - { when: { by: housing, do: imrs-returned, without: author-independent }, then: { refused: [DU-L-07] } }
+      - { when: { by: housing, do: imrs-returned, without: terms-answered }, then: { refused: [DU-L-08] } }
+      - { when: { by: housing, do: imrs-returned, without: imr-chronology }, then: { refused: [DU-L-08] } }
+      - { when: { by: housing, do: imrs-returned, without: records-reviewed }, then: { refused: [DU-L-08] } }
+      - { when: { by: housing, do: imrs-returned, without: people-interviewed }, then: { refused: [DU-L-08] } }
+      - { when: { by: housing, do: imrs-returned, answers: { terms-answered: none, imr-chronology: none, records-reviewed: none, people-interviewed: none } } }
+      - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes } } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: no } }, then: { refused: [DU-L-08] } }
       - { when: { by: housing, do: imrs-returned, without: format-kept }, then: { refused: [DU-L-08] } }
 
@@ -687,13 +700,13 @@ examples:
     then: { refused: [DU-L-07] }
 
   what-the-draft-waits-for:
-    name: The draft waits for the terms of reference and for the agencies' own reviews
+    name: The draft waits for the terms of reference, and not for an agency that says nothing
     rules: [DU-G-09]
     from: imrs-asked
     rows:
       - { name: Without either, when: { do: draft-report }, then: { refused: [DU-G-09] } }
       - { name: Not with a reason either, when: { do: draft-report, why: There is no time to wait. }, then: { refused: [DU-G-09] } }
-      - { when: { do: terms-of-reference }, then: { steps: { draft-report: waits } } }
+      - { when: { do: terms-of-reference }, then: { steps: { imrs-returned: open, draft-report: open } } }
 
   without-terms:
     name: No draft without terms of reference
@@ -712,9 +725,11 @@ examples:
 
   draft-presented:
     name: The reviewer presents the draft to the panel after five months, and nobody else does
-    rules: [DU-H-15]
+    rules: [DU-H-15, DU-M-09]
     from: draft-written
     rows:
+      - { when: { at: 2027-01-31, do: draft-report, answers: { overview-report: no } }, then: { marked: { note: [DU-M-09] } } }
+      - { when: { at: 2027-01-31, do: draft-report, without: draft-summary }, then: { marked: { note: [DU-M-09] } } }
       - { when: { at: 2027-01-31, do: draft-report }, then: { marked: { note: none }, steps: { final-draft: open } } }
       - { when: { at: 2027-02-01, do: draft-report }, then: { marked: { note: [DU-H-15], late: none } } }
       - { when: { do: draft-report, by: business-manager }, then: { refused: [DU-G-09] } }
@@ -736,6 +751,16 @@ examples:
       - { when: { decide: final-draft, option: recommended, by: sar-reviewer }, then: { refused: [DU-I-07] } }
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { steps: { committee-considers: open, actions-agreed: waits } } }
 
+  what-the-report-is-like:
+    name: The panel asks whether the report is sound, in plain English and of practical value, and a no is noted
+    rules: [DU-M-08]
+    from: with-the-panel
+    rows:
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { marked: { note: none } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { sound-analysis: no } }, then: { marked: { note: [DU-M-08] } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { plain-english: no } }, then: { marked: { note: [DU-M-08] } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { practical-findings: no } }, then: { marked: { note: [DU-M-08] } } }
+
   committee:
     name: The committee supports the final draft or sends it back to the panel
     rules: [DU-I-07]
@@ -756,13 +781,14 @@ examples:
 
   actions:
     name: The Board agrees the actions before the partnership sees to them
-    rules: [DU-I-06]
+    rules: [DU-I-06, DU-N-01]
     from: with-the-board
     rows:
       - { when: { do: executive-oversight }, then: { refused: [DU-I-06] } }
       - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members], without: actions }, then: { refused: [DU-I-06] } }
       - { when: { decide: actions-agreed, option: agreed, by: partnership-chair }, then: { refused: [DU-G-09] } }
-      - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members] }, then: { steps: { executive-oversight: open, sab-sign-off: open }, tells: { executive-oversight: [DSPP Executive] } } }
+      - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members] }, then: { steps: { executive-oversight: open, sab-sign-off: open, actions-monitored: open }, tells: { executive-oversight: [DSPP Executive], actions-monitored: [Dudley Safeguarding Adults Board] } } }
+      - { when: { by: sar-panel/members, do: actions-monitored }, then: { refused: [DU-N-01] } }
       - { when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members] }, then: { refused: [DU-G-02] } }
 
   sign-off:
@@ -797,7 +823,7 @@ examples:
 
   family:
     name: The family sees the report within two weeks, or it is said why nobody does
-    rules: [DU-H-19]
+    rules: [DU-H-19, DU-P-06]
     from: signed-off
     rows:
       - { when: { at: 2027-03-17, do: shared-with-family, answer: shared, without: why-nobody }, then: { marked: { late: none }, tells: { shared-with-family: [the family] } } }
@@ -891,16 +917,40 @@ examples:
     then: { steps: { returns: open } }
 
   audit-returns:
-    name: An agency returns the form with what shows its effect, or says that it holds nothing
+    name: An agency returns the form with what shows its effect and what was urgent, or says that it holds nothing
+    rules: [DU-T-06, DU-T-07, DU-T-09]
     from: tool-sent
     rows:
+      - { when: { by: housing, do: returns, answer: return, without: urgent-concerns }, then: { refused: [DU-T-09] } }
+      - { when: { by: housing, do: returns, answer: return, answers: { urgent-concerns: none } } }
       - { when: { by: housing, do: returns, answer: return }, then: { steps: { learning-event: open } } }
       - { when: { by: housing, do: returns, answer: return, without: impact }, then: { refused: [DU-T-07] } }
-      - { when: { by: housing, do: returns, answer: nothing-held, without: impact }, then: { steps: { learning-event: open } } }
+      - { when: { by: housing, do: returns, answer: nothing-held, without: [audit-answers, urgent-concerns, impact] }, then: { steps: { learning-event: open } } }
       - { when: { extend: returns, limit: DU-T-06, until: 2026-04-20 }, then: { due: { DU-T-06: 2026-04-20 } } }
+
+  same-questions:
+    name: Every agency answers the same questions, each of them and by more than yes or no
+    rules: [DU-T-03, DU-T-05]
+    from: audit-opened
+    given:
+      - { involve: [housing] }
+      - { do: tool-sent, answers: { audit-questions: [{ question: How was the child heard? }, { question: What did the plan change? }] } }
+    rows:
+      - { when: { by: housing, do: returns, answer: return, answers: { audit-answers: [{ answer: The child was seen alone twice. }, { answer: No information available. }] } }, then: { steps: { returns: met } } }
+      - { when: { by: housing, do: returns, answer: return, answers: { audit-answers: [{ answer: The child was seen alone twice. }] } }, then: { refused: [input], says: there are 2 } }
+      - { when: { by: housing, do: returns, answer: return, answers: { audit-answers: [{ answer: "Yes" }, { answer: No information available. }] } }, then: { refused: [input] } }
+      - { when: { by: housing, do: returns, answer: return, without: audit-answers }, then: { refused: [DU-T-05] } }
+
+  no-audit-without-questions:
+    name: No audit tool is sent without questions
+    rules: [DU-T-03]
+    from: audit-opened
+    when: { do: tool-sent, without: audit-questions }
+    then: { refused: [DU-T-03] }
 
   audit-reported:
     name: The report is with the sub group and the agencies
+    rules: [DU-N-04, DU-T-11]
     from: audit-opened
     given: [{ at: 2026-05-11, reach: audit-report }]
     rows:
@@ -961,6 +1011,15 @@ examples:
       - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members], chair: nobody }, then: { refused: [DU-B-03] } }
       - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }, then: { steps: { plan-begun: open }, tells: { plan-begun: [the leads of the sub groups] } } }
 
+  audit-plan-followed:
+    name: The leads report on the plan to the sub group's chair, and whoever ratified the findings hears it
+    rules: [DU-N-02, DU-N-03]
+    from: reported-on-a-child
+    given: [{ decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }]
+    rows:
+      - { when: { do: plan-monitored }, then: { refused: [DU-N-02] } }
+      - { when: { do: plan-begun }, then: { steps: { plan-monitored: open }, tells: { plan-monitored: [Chair of the Quality Assurance and Performance Sub Group, the group or board that ratified the findings] } } }
+
 # Courses
 
   course:
@@ -997,3 +1056,108 @@ examples:
     review: child-rapid-review
     given: [{ at: 2026-03-02 10:00, refer: child-rapid-review }]
     then: { sees: { rapid-review-papers: [rapid-review-meeting/police, rapid-review-meeting/health/deputy, business-manager, not education, not west-midlands-police, not partnership-chair] } }
+
+# Who is a child, and a death that no review follows
+
+  children-and-adults-apart:
+    name: An adult's case is no Rapid Review, and one of whom no date of birth is known is taken
+    rules: [DU-E-04]
+    review: child-rapid-review
+    facts: { born: 2008-03-02, incident-on: 2026-03-01 }
+    rows:
+      - { when: { at: 2026-03-02, refer: child-rapid-review } }
+      - { facts: { born: not known }, when: { at: 2026-03-02, refer: child-rapid-review } }
+      - { facts: { incident-on: 2026-03-02 }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { refused: [DU-E-04], says: Refer an adult's case for a Safeguarding Adult Review } }
+
+  adults-and-children-apart:
+    name: A child's case is no Safeguarding Adult Review
+    rules: [DU-G-02]
+    review: safeguarding-adult-review
+    facts: { born: 2008-03-02, incident-on: 2026-03-02 }
+    rows:
+      - { when: { at: 2026-03-02, refer: safeguarding-adult-review } }
+      - { facts: { born: not known }, when: { at: 2026-03-02, refer: safeguarding-adult-review } }
+      - { facts: { incident-on: 2026-03-01 }, when: { at: 2026-03-02, refer: safeguarding-adult-review }, then: { refused: [DU-G-02], says: Refer a child's case as a Rapid Review } }
+
+  death-in-care-alone:
+    name: The death of a looked-after child is entered by itself, and the notice is all that is owed
+    rules: [DU-E-03]
+    review: death-in-care
+    facts: { died: yes, looked-after: yes, abuse: neither }
+    rows:
+      - { when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { steps: { care-death-notice: open } } }
+      - { facts: { looked-after: no }, when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { refused: [DU-E-03], says: Refer another case } }
+      - { facts: { died: no }, when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { refused: [DU-E-03] } }
+
+  no-draft-before-imrs-are-asked-for:
+    name: No draft is presented before the agencies were asked for their own reviews
+    rules: [DU-G-09]
+    from: reviewers-in-place
+    given: [{ at: 2026-10-12, do: terms-of-reference }]
+    when: { do: draft-report }
+    then: { refused: [DU-G-09] }
+
+  notice-after-the-end:
+    name: The notice is owed even when the national Panel has accepted the rapid review as complete
+    rules: [DU-E-03]
+    from: template-sent
+    given: [{ facts: { died: yes, looked-after: yes } }, { endorse: national-panel, outcome: accepts-as-complete }]
+    then: { steps: { care-death-notice: open } }
+
+# The report of a practice review
+
+  reviewer-at-work:
+    name: A reviewer was commissioned and the method is agreed
+    from: template-sent
+    given: [{ endorse: national-panel, outcome: endorses }, { do: reviewer-commissioned }]
+    when: { do: method-agreed }
+    then: { steps: { practice-report: open, practice-published: waits } }
+
+  on-the-standard-template:
+    name: The report is on the standard template
+    rules: [DU-M-06]
+    from: reviewer-at-work
+    rows:
+      - { when: { do: practice-report }, then: { steps: { practice-published: open } } }
+      - { when: { do: practice-report, answers: { on-template: no } }, then: { refused: [DU-M-06] } }
+      - { when: { do: practice-report, without: on-template }, then: { refused: [DU-M-06] } }
+      - { when: { do: practice-report, by: housing }, then: { refused: [DU-M-06] } }
+      - { when: { do: practice-published }, then: { refused: [DU-P-01] } }
+
+  report-written:
+    name: The report is written
+    from: reviewer-at-work
+    when: { do: practice-report, answers: { report-says: Invented. } }
+
+  published-in-full:
+    name: It is published in full, or it is said why not
+    rules: [DU-P-01]
+    from: report-written
+    rows:
+      - { when: { do: practice-published, answer: in-full, without: why-in-part }, then: { steps: { practice-published: met } } }
+      - { when: { do: practice-published, answer: in-part }, then: { steps: { practice-published: met } } }
+      - { when: { do: practice-published, answer: in-part, without: why-in-part }, then: { refused: [DU-P-01] } }
+
+  a-draft-until-published:
+    name: Until then it is a draft, for the partners and the Business Manager alone
+    rules: [DU-M-04, DU-M-05]
+    from: report-written
+    given: [{ involve: [housing] }]
+    then: { drafts: [practice-review-report], sees: { practice-review-report: [rapid-review-meeting/police, business-manager, not housing, not sar-reviewer] }, drawn: { practice-review-report: [practice-report] } }
+
+  open-once-published:
+    name: Afterwards the agencies may read it
+    rules: [DU-M-05]
+    from: report-written
+    given: [{ involve: [housing] }]
+    when: { do: practice-published, answer: in-full }
+    then: { drafts: none, sees: { practice-review-report: [housing] } }
+
+# What comes round
+
+  annual-report:
+    name: The annual report comes once a year
+    rules: [DU-P-05]
+    rows:
+      - { when: { at: 2022-08-01, fulfil: { annual-report: 2021-09-01 } }, then: { duties: { annual-report: by 2022-12-31 } } }
+      - { when: { at: 2021-08-02, fulfil: { annual-report: 2021-06-01 } }, then: { duties: { annual-report: kept } } }

@@ -3,11 +3,13 @@
 
 partnership: dudley
 name: Dudley Safeguarding People Partnership
-version: 1
+version: 4
 in force from: 2021-02-23
 # The document says "April 2021": the month's last day is taken.
 to be reviewed by: 2021-04-30
-changes: First version, after the learning and improvement framework approved in February 2021 and due for review in April 2021.
+changes: >-
+  Fourth version. An agency can again confirm that its individual management review holds all its parts, in place of answering for each
+  part. A draft report without its overview or its summary is recorded and flagged, not refused.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -76,6 +78,7 @@ facts:
   care-needs: { name: The adult has needs for care and support, takes: yes or no, personal: no }
   sar-delayed: { name: The review is likely to take longer than six months, takes: yes or no, personal: no }
   audit-of: { name: Who the audit is about, one of: { child: A child, adult: An adult }, personal: no }
+  audit-questions: { name: Questions of this audit, repeats: { question: { name: Question, takes: text } } }
   course-name: { name: Name of the course, takes: short text, personal: no }
   course-completed-on: { name: Day on which the course was completed, takes: date, event: the course was completed, personal: no }
 
@@ -208,7 +211,42 @@ bodies:
     quorum: not set
     decides by: not set
 
+duties:
+  annual-report:
+    duty: Annual report published, with what adults' reviews found and what was done about it
+    who: business-manager
+    rule: DU-P-05
+    says: The annual report holds the findings of adults' reviews, and what was done or will be done about them.
+    cites: Framework, Learning
+    level: remind
+    assumed: A year is a calendar year.
+    at least: 1
+    in each: year
+
+# What is owed in every case, whichever way it came in.
+case duties:
+  care-death-notice:
+    duty: Notice of the death of a looked-after child
+    who: local-authority
+    when: { all of: [{ fact: died }, { fact: looked-after }] }
+    rule: DU-E-03
+    also carries: [DU-K-02]
+    tells: [education-secretary, ofsted]
+    even when closed: yes
+    set by case: The framework sets no day for this notice.
+
 reviews:
+  death-in-care:
+    name: Notice of the death of a looked-after child
+    concept: notice of a death
+    rule: DU-E-03
+    for: [{ fact: died }, { fact: looked-after }]
+    otherwise: Refer another case as a Rapid Review, or for a Safeguarding Adult Review.
+    tests: {}
+    referral:
+      rule: DU-E-03
+      facts: [child-name, born, incident-on, council-aware, abuse, died, looked-after]
+
   child-rapid-review:
     name: Rapid Review
     concept: rapid review
@@ -217,6 +255,8 @@ reviews:
     says: Every incident that was notified has a rapid review.
     cites: Framework, Rapid Review
     level: refuse
+    for: { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: yes }
+    otherwise: Refer an adult's case for a Safeguarding Adult Review.
     tests:
       serious-incident:
         name: Child safeguarding practice review
@@ -236,7 +276,8 @@ reviews:
         says: When a looked-after child dies, the Secretary of State and Ofsted are told, with or without a sign of abuse or neglect.
         cites: Framework, Referral
         level: refuse
-        strength: mandatory
+        assumed: The notice is what has to follow, not a rapid review.
+        strength: have regard
         all of: [{ fact: died }, { fact: looked-after }]
     referral:
       rule: DU-F-02
@@ -260,19 +301,15 @@ reviews:
       national-notification:
         duty: National Panel notified
         who: local-authority
-        when: { fact: abuse, is: [known, suspected] }
+        when: [{ fact: abuse, is: [known, suspected] }, { any of: [{ fact: died }, { fact: seriously-harmed }] }]
         rule: DU-E-02
         says: The local authority notifies the national Panel of a serious incident, and always when abuse or neglect is a cause, contributed or is suspected.
         cites: Framework, Referral
         level: refuse
+        also carries: [DU-K-01]
         tells: national-panel
-        set by case: The framework sets no day for this notice.
-      care-death-notice:
-        duty: Notice of the death of a looked-after child
-        who: local-authority
-        when: { all of: [{ fact: died }, { fact: looked-after }] }
-        rule: DU-E-03
-        tells: [education-secretary, ofsted]
+        asks:
+          panel-reference: { name: The national Panel's reference, hint: "Its online form asks for the day, time and place of the incident, and for each child the age, the health and where they live.", takes: short text, personal: no }
         set by case: The framework sets no day for this notice.
       scoping-sent:
         duty: Scoping template and letter sent
@@ -285,6 +322,15 @@ reviews:
         tells: [every agency involved]
         asks:
           records-clause: { name: Does the letter ask agencies to secure their records?, takes: yes or no, personal: no, must be: yes, rule: DU-L-04 }
+          letter-outline:
+            name: Does the letter outline the referral and say what the scoping is for?
+            takes: yes or no
+            personal: no
+            must be: yes
+            rule: DU-L-09
+            says: The letter briefly outlines the referral and explains what the scoping is for.
+            cites: Framework, Initial scoping
+            level: warn
         limits:
           - rule: DU-H-02
             says: The scoping template and letter go out no later than the second working day after the referral came in.
@@ -312,6 +358,15 @@ reviews:
         level: remind
         answers: { return: Template returned, nothing-held: No information available, not-involved: Not involved }
         asks:
+          basic-facts:
+            name: What are the basic facts that your agency holds?
+            takes: text
+            for: return
+            rule: DU-L-02
+            says: Scoping gathers the basic facts about the case, and how far each agency was involved with the child and the family.
+            cites: Framework, Initial scoping
+            level: warn
+          involvement: { name: How far was your agency involved with the child and the family?, takes: text, for: return, rule: DU-L-02 }
           records-secured:
             name: Have your records been secured?
             takes: yes or no
@@ -367,6 +422,7 @@ reviews:
             level: warn
             assumed: This is the outer limit. It may come before the meeting's own window has closed.
             within: 15 working days
+            closed office days count: yes
             of: council-aware
         options:
           cspr: { name: Child safeguarding practice review, counts as: statutory-review }
@@ -400,8 +456,12 @@ reviews:
             says: When there is no practice review, the meeting considers an alternative form of learning review.
             cites: Framework, The Rapid Review meeting
             level: refuse
+          national-review: { name: "Is a national review needed, and why?", hint: The national Panel asks for this., takes: text }
+          learning-spread: { name: "What has been learned already, and how will it spread?", hint: The national Panel asks for this., takes: text }
+          agencies-missing: { name: "Which agencies were expected and are missing, and why?", hint: The national Panel asks for this., takes: text }
           template-agreed:
             name: Was the Rapid Review template completed and agreed at the meeting?
+            hint: "The national Panel asks in it who the child is, what happened, whether the children are safe, whether the criteria are met and why, a view on a national review, what is learned and how it spreads, which agencies took part, and who decided."
             takes: yes or no
             personal: no
             must be: yes
@@ -427,7 +487,7 @@ reviews:
             assumed: The outer limit of 15 working days from becoming aware holds here too. The earlier of the two governs.
             earliest of:
               - { within: 2 working days, of: rapid-review }
-              - { within: 15 working days, of: council-aware }
+              - { within: 15 working days, closed office days count: yes, of: council-aware }
       others-informed:
         duty: Other agencies told the outcome
         who: business-manager
@@ -437,6 +497,8 @@ reviews:
         cites: Framework, Sharing the outcome
         level: remind
         tells: [the agencies involved, the agency that referred]
+        notice says: There is an outcome.
+        even when closed: yes
         set by case: The framework sets no day for this.
       independent-chair:
         endorsement: Independent Chair asked to endorse
@@ -465,23 +527,24 @@ reviews:
         assumed: No limit is set for the answer. Going ahead without it needs a recorded reason.
         outcomes:
           endorses: { name: Endorses the decision, then: goes on }
-          accepts-as-complete: { name: Accepts the rapid review as the completed review, then: goes on }
+          accepts-as-complete: { name: Accepts the rapid review as the completed review, then: goes on, closes: yes }
           does-not-endorse: { name: Does not endorse the decision, then: goes back }
         silence means: waits
       reviewer-commissioned:
         duty: Reviewer commissioned
         who: safeguarding-partner
-        after: [{ rapid-review: cspr }, { national-panel: endorses }]
+        after: [{ rapid-review: cspr }, national-panel]
         rule: DU-I-02
         set by case: The framework sets no day for commissioning.
       fuller-information:
         duty: Fuller information asked for
         who: business-manager
-        after: [{ rapid-review: [cspr, alternative] }]
+        after: [{ rapid-review: [cspr, alternative] }, national-panel]
         rule: DU-G-05
         says: Fuller information is asked for once the Rapid Review has seen that there is more to learn and that a practice review or an alternative review follows.
         cites: "Framework, Initial Scoping"
-        level: refuse
+        level: refuse unless a reason is given
+        assumed: It waits for the national Panel like the commissioning of a reviewer. Where the Panel accepts the rapid review as complete, nothing more is asked for.
         set by case: The framework sets no day for this.
       method-agreed:
         duty: Method agreed with the reviewer
@@ -492,6 +555,33 @@ reviews:
         cites: Framework, Child Safeguarding Practice Reviews
         level: refuse
         set by case: The framework sets no day for this.
+      practice-report:
+        duty: Report of the practice review written
+        event: the report was written
+        who: safeguarding-partner
+        after: [method-agreed]
+        rule: DU-M-06
+        says: Every practice review is reported on the standard template.
+        cites: Framework, Child Safeguarding Practice Reviews
+        level: refuse
+        assumed: The safeguarding partners say that it is written, since they supervise the reviewer.
+        asks:
+          on-template: { name: Is it on the standard template?, takes: yes or no, personal: no, must be: yes, rule: DU-M-06 }
+          report-says: { name: What does the report say?, hint: "Write it here, or attach the report.", takes: text }
+        set by case: The framework sets no day for this.
+      practice-published:
+        duty: Report of the practice review published
+        event: the report was published
+        who: safeguarding-partner
+        after: [practice-report]
+        rule: DU-P-01
+        says: Reports of practice reviews are published in full as far as possible.
+        cites: "Framework, Children's legislation"
+        level: refuse
+        answers: { in-full: Published in full, in-part: Published in part }
+        asks:
+          why-in-part: { name: Why is it not published in full?, takes: text, for: in-part, rule: DU-P-01 }
+        set by case: The framework sets no day for this.
 
   safeguarding-adult-review:
     name: Safeguarding Adult Review
@@ -500,7 +590,9 @@ reviews:
     says: An adult's case is screened, signed off for scoping, scoped and considered by the SAR Panel, decided by the Independent Chair, reviewed, taken through the panel, the committee, the Board and the Executive, shared with the family, published and taught.
     cites: "Framework, Safeguarding Adult Reviews"
     level: refuse
-    assumed: The framework does not say that the terms of reference come before the reviewers or before the agencies' own reviews. The draft report is what waits for them.
+    assumed: The framework does not say that the terms of reference come before the reviewers or before the agencies' own reviews. The draft report is what waits for them. It does not wait for an agency that has not answered.
+    for: { born: born, on: incident-on, from age: 18, words: The person was an adult, if not known: yes }
+    otherwise: Refer a child's case as a Rapid Review.
     tests:
       after-a-death:
         name: Duty to review a death
@@ -717,6 +809,7 @@ reviews:
         cites: Framework, Referrals
         level: remind
         tells: the agency that referred
+        notice says: There is an outcome.
         set by case: The framework sets no day for this.
       family-told:
         duty: Family told that a review is commissioned
@@ -786,6 +879,7 @@ reviews:
         when: { fact: sar-delayed }
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-H-07
+        also carries: [DU-K-07]
         tells: [the adult or their advocate, others who are concerned]
         set by case: The framework sets no day for the notice.
       imrs-asked:
@@ -817,25 +911,45 @@ reviews:
         assumed: A manager is independent who neither took part in the case nor managed those who did.
         asks:
           author-independent: { name: Is the author independent of the case?, takes: yes or no, personal: no, must be: yes, rule: DU-L-07 }
+          terms-answered:
+            name: What does the review say on the terms of reference?
+            takes: text
+            or none: It stands in the attached review
+            unless answered: format-kept
+            rule: DU-L-08
+            says: "An individual management review has a set format: it answers the terms of reference, and has a chronology, a review of what was recorded, and interviews."
+            cites: Framework, Process
+            level: refuse
+            assumed: Each part is written here or stands in the review that the agency attaches.
+          imr-chronology: { name: "What did your agency do, and when?", takes: chronology, or none: It stands in the attached review, unless answered: format-kept, rule: DU-L-08 }
+          records-reviewed: { name: What do your records show?, takes: text, or none: It stands in the attached review, unless answered: format-kept, rule: DU-L-08 }
+          people-interviewed: { name: "Who was interviewed, and what did they say?", takes: text, or none: It stands in the attached review, unless answered: format-kept, rule: DU-L-08 }
           format-kept:
             name: "Does it hold all its parts: the points of the terms of reference, a chronology, a review of the records and interviews?"
+            hint: If you attach the whole review, you can answer this in place of the four questions above. Otherwise leave it blank.
             takes: yes or no
             personal: no
             must be: yes
+            unless answered: terms-answered
             rule: DU-L-08
-            says: An individual management review keeps to the set format.
-            cites: Framework, Process
-            level: refuse
         set by case: The SAR Panel sets the day.
       draft-report:
         duty: Draft final report and draft summary presented to the SAR Panel
         event: the draft final report was presented to the SAR Panel
         who: sar-reviewer
-        after: [terms-of-reference, imrs-returned]
+        after: [terms-of-reference, imrs-asked]
         rule: DU-G-09
         says: The overview report and the draft summary go to the SAR Panel, then to the Board, which agrees the actions, then to the partnership for oversight.
         cites: Framework, Process
         level: refuse
+        must contain:
+          overview-report:
+            name: The overview report
+            rule: DU-M-09
+            says: A review gives an overview report and a draft summary.
+            cites: Framework, Process
+            level: warn
+          draft-summary: { name: The draft summary, rule: DU-M-09 }
         limits:
           - rule: DU-H-15
             says: The draft final report is presented to the SAR Panel five months from the commission.
@@ -855,6 +969,18 @@ reviews:
         level: refuse
         options: { recommended: Agreed and recommended }
         if they disagree: not set
+        asks:
+          sound-analysis:
+            name: "Does it say soundly what happened, why, and what has to be done?"
+            takes: yes or no
+            personal: no
+            must be: yes
+            rule: DU-M-08
+            says: "A report analyses soundly what happened, why and what has to be done, is in plain English, and has findings of practical value."
+            cites: Framework, Learning
+            level: warn
+          plain-english: { name: Is it in plain English?, takes: yes or no, personal: no, must be: yes, rule: DU-M-08 }
+          practical-findings: { name: Do its findings help organisations and professionals in practice?, takes: yes or no, personal: no, must be: yes, rule: DU-M-08 }
         set by case: Between the draft and the committee.
       committee-considers:
         endorsement: SAR Committee considers the final draft
@@ -932,6 +1058,17 @@ reviews:
         rule: DU-I-06
         tells: dspp-executive
         set by case: The framework sets no day for this.
+      actions-monitored:
+        duty: Board told how far the actions are
+        who: sar-panel
+        after: [actions-agreed]
+        rule: DU-N-01
+        says: The Board monitors the actions with the help of the SAR Panel.
+        cites: Framework, Process
+        level: remind
+        assumed: The SAR Panel tells the Board how far they are.
+        tells: adults-board
+        set by case: The framework sets no day for this.
       shared-with-family:
         duty: Report shared with the family
         who: business-manager
@@ -1002,6 +1139,7 @@ reviews:
         who: business-manager
         after: [sab-sign-off]
         rule: DU-A-08
+        also carries: [DU-N-05]
         tells: learning-group
         set by case: The framework sets no day for this.
 
@@ -1034,6 +1172,7 @@ reviews:
         says: Every agency gets the same questions, about the child or adult who is named.
         cites: Framework, Multi Agency Case File Audits
         level: refuse
+        asks: { audit-questions: { rule: DU-T-03 } }
         tells: [every agency involved]
         set by case: The framework sets no day for this.
       returns:
@@ -1047,6 +1186,25 @@ reviews:
         level: refuse
         answers: { return: Form returned, nothing-held: No information available }
         asks:
+          audit-answers:
+            name: What do you answer to each question?
+            hint: "Answer from your own records. Where you hold nothing, write “no information available”."
+            repeats: { answer: { name: Answer, takes: text, more than yes or no: yes } }
+            one for each: audit-questions
+            for: return
+            rule: DU-T-05
+            says: "Every question is answered, and by more than yes or no."
+            cites: Framework, Multi Agency Case File Audits
+            level: refuse
+          urgent-concerns:
+            name: "Which immediate concerns did you find, with whom did you share them, and when?"
+            takes: text
+            or none: No immediate concerns
+            for: return
+            rule: DU-T-09
+            says: "Immediate concerns are shared promptly, and recorded on the form."
+            cites: Framework, Multi Agency Case File Audits
+            level: refuse
           impact:
             name: What shows the effect on the outcomes of the child or adult?
             takes: text
@@ -1061,7 +1219,7 @@ reviews:
         duty: Learning event held
         event: the learning event was held
         who: business-manager
-        after: [returns]
+        after: [tool-sent]
         rule: DU-G-11
         set by case: The framework sets no day for this.
       audit-report:
@@ -1073,6 +1231,7 @@ reviews:
         says: The report holds findings, recommendations and a proposed action plan.
         cites: Framework, Feedback and Reporting
         level: refuse
+        also carries: [DU-N-04]
         tells: [quality-assurance-group, the agencies that contributed]
         asks:
           parts-there: { name: "Does the report hold findings, recommendations and a proposed action plan?", takes: yes or no, personal: no, must be: yes, rule: DU-T-11 }
@@ -1125,6 +1284,18 @@ reviews:
         after: [plan-agreed]
         rule: DU-I-11
         tells: the leads of the sub groups
+        set by case: The framework sets no day for this.
+      plan-monitored:
+        duty: Progress of the plan reported
+        who: business-manager
+        after: [plan-begun]
+        rule: DU-N-02
+        also carries: [DU-N-03]
+        says: The leads of the sub groups carry the plan out and report to the chair of the Quality Assurance and Performance Sub Group.
+        cites: Framework, Feedback and Reporting
+        level: remind
+        assumed: The Business Unit records what the leads report.
+        tells: [quality-assurance-chair, the group or board that ratified the findings]
         set by case: The framework sets no day for this.
       on-website:
         duty: Learning put on the partnership's website
@@ -1180,8 +1351,48 @@ papers:
     assumed: Those who attend are the members of the meeting and their deputies. What an agency returned itself stays open to it, and the Business Unit, which prepares the papers, sees them.
     drawn from: [referral, scoping-returned]
     seen by: [{ who: rapid-review-meeting }, { who: business-manager }]
+  practice-review-report:
+    name: Report of the practice review
+    review: child-rapid-review
+    rule: DU-M-05
+    also carries: [DU-M-04]
+    says: A draft report is marked as unpublished, is strictly confidential and is not shared with practitioners or the public.
+    cites: Framework, Child Safeguarding Practice Reviews
+    level: refuse
+    assumed: The partners whom it is shared with for comment are the members of the Rapid Review meeting.
+    drawn from: practice-report
+    draft until: practice-published
+    seen by: [{ who: rapid-review-meeting }, { who: business-manager }, { who: each involved agency, after: practice-published }]
 
 rules:
+  - rule: DU-K-01
+    says: The local authority tells the national Panel.
+    cites: Framework, Referral
+    level: remind
+  - rule: DU-K-02
+    says: The Secretary of State and Ofsted are told of the death of a looked-after child.
+    cites: Framework, Referral
+    level: remind
+  - rule: DU-K-07
+    says: "The adult or their advocate, and others, are told in writing why a review is delayed."
+    cites: Framework, Timescales
+    level: remind
+  - rule: DU-M-04
+    says: All information shared for a practice review is strictly confidential and shared securely.
+    cites: Framework, Child Safeguarding Practice Reviews
+    level: refuse
+  - rule: DU-N-03
+    says: The group or board that ratified an audit's findings monitors how far its plan is.
+    cites: Framework, Feedback and Reporting
+    level: remind
+  - rule: DU-N-04
+    says: "The report of an audit goes to the Quality Assurance and Performance Sub Group, to the agencies that contributed and to the partnership."
+    cites: Framework, Feedback and Reporting
+    level: remind
+  - rule: DU-N-05
+    says: What case reviews and their action plans came to is reported to the Learning and Improvement Sub Group.
+    cites: Framework, Measuring Impact and Outcomes
+    level: remind
   - rule: DU-G-01
     says: A child's case goes from the referral through scoping and the Rapid Review meeting to the national Panel, and after its endorsement to a practice review, an alternative review or none.
     cites: Framework, Rapid Reviews

@@ -59,7 +59,7 @@ examples:
 
   death-in-care:
     name: The death of a looked-after child is notified whatever its cause
-    rules: [KE-E-05]
+    rules: [KE-E-05, KE-K-06]
     review: rapid-review
     facts: { panel-notified: yes, died: yes, looked-after: yes, abuse: neither }
     when: { at: 2026-03-25, by: county-council, refer: rapid-review }
@@ -160,7 +160,7 @@ examples:
 
   requests:
     name: The Partnership Team asks each agency's single point of contact
-    rules: [KE-A-05]
+    rules: [KE-A-05, KE-L-05]
     from: notified
     rows:
       - { when: { by: partnership-manager, do: summaries-requested }, then: { tells: { summaries-requested: [practice review single point of contact] }, steps: { summaries-requested: met }, unheld: { practice-review-contact: [] } } }
@@ -188,14 +188,20 @@ examples:
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], why: It is urgent. }, then: { refused: [KE-I-01] } }
 
   summaries:
-    name: Each involved agency owes its own summary
+    name: Each involved agency owes its own summary, with what the document asks for
+    rules: [KE-L-01, KE-L-02]
     from: notified
     given:
       - { at: 2026-03-26, do: summaries-requested }
       - { involve: [hospitals, education] }
     rows:
       - { when: { by: hospitals, do: agency-summaries, answer: summary }, then: { steps: { agency-summaries: open } } }
-      - { when: { by: hospitals, do: agency-summaries, answer: nothing-held }, then: { steps: { agency-summaries: open } } }
+      - { when: { by: hospitals, do: agency-summaries, answer: nothing-held }, then: { steps: { agency-summaries: open }, marked: { note: none } } }
+      - { when: { by: hospitals, do: agency-summaries, answer: summary, without: basic-facts }, then: { marked: { note: [KE-L-02] } } }
+      - { when: { by: hospitals, do: agency-summaries, answer: summary, without: involvement }, then: { marked: { note: [KE-L-02] } } }
+      - { when: { by: hospitals, do: agency-summaries, answer: summary, without: summary-learning }, then: { marked: { note: [KE-L-02] } } }
+      - { when: { by: hospitals, do: agency-summaries, answer: summary, without: summary-action }, then: { marked: { note: [KE-L-02] } } }
+      - { when: { by: hospitals, do: agency-summaries, answer: summary, without: summary-recommendations }, then: { marked: { note: [KE-L-02] } } }
       - { when: { by: hospitals, do: agency-summaries, answer: not-involved }, then: { steps: { agency-summaries: open } } }
       - { when: { by: hospitals, do: agency-summaries, agency: education }, then: { refused: [KE-G-01] } }
 
@@ -258,7 +264,7 @@ examples:
 
   papers-at-the-meeting:
     name: Papers handed round at the meeting will do, and an agency that has not answered keeps nothing back
-    rules: [KE-G-01]
+    rules: [KE-G-01, KE-M-01, KE-M-06]
     from: to-send-the-papers
     given:
       - { involve: [hospitals] }
@@ -274,7 +280,7 @@ examples:
 
   what-is-answered-with-a-decision:
     name: What has to be answered with every decision
-    rules: [KE-E-06, KE-E-07, KE-E-11, KE-I-03, KE-I-04, KE-G-03, KE-G-04]
+    rules: [KE-E-06, KE-E-07, KE-E-11, KE-I-03, KE-I-04, KE-G-03, KE-G-04, KE-L-06, KE-O-04]
     from: to-decide
     rows:
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: improvements }, then: { refused: [KE-E-06] } }
@@ -297,6 +303,7 @@ examples:
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: who-decided }, then: { refused: [KE-G-04] } }
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: learning }, then: { refused: [KE-G-03] } }
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: more-learning }, then: { refused: [KE-G-04] } }
+      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: learning-spread }, then: { refused: [KE-O-04] } }
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: action-taken }, then: { refused: [KE-G-03] } }
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: recommendations }, then: { refused: [KE-G-03] } }
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: minuted }, then: { refused: [KE-D-03] } }
@@ -373,7 +380,7 @@ examples:
 
   chair-sends-the-outcome:
     name: Only the chair of the group passes its decision to the national Panel, and after it was made
-    rules: [KE-B-03, KE-I-02]
+    rules: [KE-B-03, KE-I-02, KE-K-01, KE-K-05]
     from: notified
     given: [{ at: 2026-04-15, reach: outcome-to-panel }]
     rows:
@@ -633,3 +640,259 @@ examples:
     from: notified
     given: [{ at: 2026-03-26 09:00, access: conflict, person: designated-doctor }]
     then: { closed to: [designated-doctor], opens for: [designated-nurse] }
+
+# Who is a child, and a death that no review follows
+
+  not-for-adults:
+    name: An adult's case is refused and told where to go, and one of whom no date of birth is known is taken
+    rules: [KE-E-04]
+    review: rapid-review
+    facts: { panel-notified: yes, born: 2008-03-02, incident-on: 2026-03-01 }
+    rows:
+      - { when: { at: 2026-03-25, by: county-council, refer: rapid-review } }
+      - { facts: { born: not known }, when: { at: 2026-03-25, by: county-council, refer: rapid-review } }
+      - { name: On the 18th birthday, facts: { incident-on: 2026-03-02 }, when: { at: 2026-03-25, by: county-council, refer: rapid-review }, then: { refused: [KE-E-04], says: Safeguarding Adults Board } }
+
+  not-for-adults-below-notification:
+    name: The Practice Review Group takes no adult's case either
+    rules: [KE-I-08]
+    review: practice-review
+    facts: { panel-notified: no, born: 2008-03-02, incident-on: 2026-03-01 }
+    rows:
+      - { when: { at: 2026-03-25, by: kent-police, refer: practice-review } }
+      - { facts: { born: not known }, when: { at: 2026-03-25, by: kent-police, refer: practice-review } }
+      - { facts: { incident-on: 2026-03-02 }, when: { at: 2026-03-25, by: kent-police, refer: practice-review }, then: { refused: [KE-I-08], says: Safeguarding Adults Board } }
+
+  notified-by-the-notification:
+    name: The notification that comes in is the duty done
+    rules: [KE-F-01, KE-H-01]
+    from: notified
+    then: { steps: { national-notification: met } }
+
+  death-in-care-alone:
+    name: The death of a looked-after child is entered by itself, and the notice is all that is owed
+    rules: [KE-E-05]
+    review: death-in-care
+    facts: { died: yes, looked-after: yes, abuse: neither }
+    rows:
+      - { when: { at: 2026-03-25, by: county-council, refer: death-in-care }, then: { steps: { care-death-notice: open } } }
+      - { facts: { looked-after: no }, when: { at: 2026-03-25, by: county-council, refer: death-in-care }, then: { refused: [KE-E-05], says: Practice Review Group } }
+      - { facts: { died: no }, when: { at: 2026-03-25, by: county-council, refer: death-in-care }, then: { refused: [KE-E-05] } }
+
+  conflict-dealt-with:
+    name: Whoever had a conflict of interest that was dealt with is not to declare that there is none
+    rules: [KE-M-03]
+    from: notified
+    given:
+      - { at: 2026-03-26 09:00, access: conflict, person: designated-nurse }
+      - { at: 2026-03-26 10:00, access: conflict ended, person: designated-nurse }
+    then: { to declare: { designated-nurse: [confidentiality], designated-doctor: [no-conflict, confidentiality] } }
+
+# What the report for the national Panel holds, and who else is told
+
+  a-good-report:
+    name: The report for the national Panel holds six things, and what is missing is noted
+    rules: [KE-G-06]
+    from: notified
+    given: [{ at: 2026-04-15, reach: outcome-to-panel }]
+    rows:
+      - { when: { do: outcome-to-panel }, then: { marked: { note: none } } }
+      - { when: { do: outcome-to-panel, answers: { what-happened: no } }, then: { marked: { note: [KE-G-06] } } }
+      - { when: { do: outcome-to-panel, answers: { why-decided: no } }, then: { marked: { note: [KE-G-06] } } }
+      - { when: { do: outcome-to-panel, answers: { how-together: no } }, then: { marked: { note: [KE-G-06] } } }
+      - { when: { do: outcome-to-panel, answers: { common-practice: no } }, then: { marked: { note: [KE-G-06] } } }
+      - { when: { do: outcome-to-panel, answers: { done-differently: no } }, then: { marked: { note: [KE-G-06] } } }
+      - { when: { do: outcome-to-panel, without: how-learned }, then: { marked: { note: [KE-G-06] } } }
+
+  inspectorates:
+    name: Each agency tells its own inspectorate once there is an outcome, or says that it does not have to
+    rules: [KE-K-03]
+    from: notified
+    given: [{ at: 2026-04-15, involve: [hospitals, education] }, { reach: outcome-to-panel }]
+    rows:
+      - { when: { by: hospitals, do: inspectorates-told, answer: told }, then: { steps: { inspectorates-told: open } } }
+      - { when: { by: hospitals, do: inspectorates-told, answer: not-needed }, then: { steps: { inspectorates-told: open } } }
+
+  no-inspectorate-before-the-outcome:
+    name: No inspectorate is told the outcome before there is one
+    rules: [KE-K-03]
+    from: notified
+    given: [{ at: 2026-04-15, involve: [hospitals, education] }]
+    when: { by: hospitals, do: inspectorates-told, answer: told }
+    then: { refused: [KE-K-03] }
+
+# After a practice review
+
+  six-points-about-a-reviewer:
+    name: The partners consider each point about a reviewer, and no answer rules one out
+    rules: [KE-M-05]
+    from: notified
+    given: [{ at: 2026-04-20, reach: reviewer-commissioned }]
+    rows:
+      - { when: { do: reviewer-commissioned, without: knows-reviews }, then: { refused: [KE-M-05] } }
+      - { when: { do: reviewer-commissioned, without: knows-research }, then: { refused: [KE-M-05] } }
+      - { when: { do: reviewer-commissioned, without: sees-complexity }, then: { refused: [KE-M-05] } }
+      - { when: { do: reviewer-commissioned, without: without-hindsight }, then: { refused: [KE-M-05] } }
+      - { when: { do: reviewer-commissioned, without: tells-findings }, then: { refused: [KE-M-05] } }
+      - { when: { do: reviewer-commissioned, answers: { knows-research: no } } }
+
+  asked-in-writing:
+    name: The partners supervise the review, and ask the reviewer in writing
+    rules: [KE-G-11, KE-L-12]
+    from: notified
+    given: [{ at: 2026-06-01, reach: final-report }]
+    rows:
+      - { when: { do: review-supervised, answer: asked }, then: { steps: { review-supervised: met } } }
+      - { when: { do: review-supervised, answer: asked, answers: { asked-in-writing: no } }, then: { refused: [KE-L-12] } }
+      - { when: { do: review-supervised, answer: asked, without: asked-in-writing }, then: { refused: [KE-L-12] } }
+      - { when: { do: review-supervised, answer: not-asked, without: asked-in-writing }, then: { steps: { review-supervised: met } } }
+      - { when: { by: partnership-manager, do: review-supervised, answer: asked }, then: { refused: [KE-G-11] } }
+
+  report-finished:
+    name: The report is finished
+    from: notified
+    given: [{ at: 2026-09-01, involve: [hospitals, education] }, { reach: final-report }]
+    when: { do: final-report }
+    then: { steps: { recommendations-made: open, staff-briefed: open, publication: open, publication-told: waits, published: waits }, options: { publication: [report, improvements] } }
+
+  staff-briefed:
+    name: Each agency briefs its staff and says what shows the effect
+    rules: [KE-O-02, KE-O-03]
+    from: report-finished
+    rows:
+      - { when: { by: hospitals, do: staff-briefed, answer: briefed }, then: { steps: { staff-briefed: open }, marked: { note: none } } }
+      - { when: { by: hospitals, do: staff-briefed, answer: briefed, without: effect-on-practice }, then: { marked: { note: [KE-O-03] } } }
+      - { when: { by: hospitals, do: staff-briefed, answer: nobody, without: effect-on-practice }, then: { marked: { note: none } } }
+
+  no-plan-before-the-recommendations:
+    name: There is no action plan before there are recommendations, and no progress to tell
+    rules: [KE-N-03, KE-N-04]
+    from: report-finished
+    rows:
+      - { when: { do: action-plans }, then: { refused: [KE-N-03] } }
+      - { when: { do: progress-reported }, then: { refused: [KE-N-04] } }
+
+  plans:
+    name: Every recommendation has an action, and the partners hear how far these are
+    rules: [KE-N-01, KE-N-02, KE-N-03]
+    from: report-finished
+    given: [{ do: recommendations-made }]
+    rows:
+      - { when: { do: action-plans }, then: { steps: { progress-reported: open }, tells: { progress-reported: [the safeguarding partners] } } }
+      - { when: { do: action-plans, answers: { every-recommendation: no } }, then: { refused: [KE-N-03] } }
+      - { when: { do: action-plans, without: every-recommendation }, then: { refused: [KE-N-03] } }
+
+  published-unless:
+    name: The report is published, or it is said why not and what is published of the improvements
+    rules: [KE-P-01, KE-P-02, KE-P-05]
+    from: report-finished
+    rows:
+      - { when: { decide: publication, option: report, present: [director-integrated, detective-superintendent, designated-nurse], without: [why-no-report, improvements-published] }, then: { steps: { publication: met, publication-told: open, published: open }, tells: { publication-told: [Child Safeguarding Practice Review Panel] } } }
+      - { when: { decide: publication, option: improvements, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { publication: met } } }
+      - { when: { decide: publication, option: improvements, present: [director-integrated, detective-superintendent, designated-nurse], without: why-no-report }, then: { refused: [KE-P-01] } }
+      - { when: { decide: publication, option: improvements, present: [director-integrated, detective-superintendent, designated-nurse], without: improvements-published }, then: { refused: [KE-P-02] } }
+      - { when: { decide: publication, option: report, present: [director-integrated, detective-superintendent, designated-nurse], without: impact-managed }, then: { marked: { note: [KE-J-01, KE-P-05] } } }
+      - { when: { decide: publication, option: report, by: board-chair }, then: { refused: [KE-P-01] } }
+      - { when: { do: published }, then: { refused: [KE-P-03] } }
+      - { when: { do: publication-told }, then: { refused: [KE-K-05] } }
+
+  what-is-published:
+    name: It names the reviewer, harms nobody and can be read for a year
+    rules: [KE-P-03, KE-P-04, KE-P-06]
+    from: report-finished
+    given: [{ decide: publication, option: report, present: [director-integrated, detective-superintendent, designated-nurse] }]
+    rows:
+      - { when: { do: published, answers: { can-be-read-until: 2027-10-01 } }, then: { steps: { published: met } } }
+      - { when: { do: published, answers: { reviewer-named: no } }, then: { refused: [KE-P-03] } }
+      - { when: { do: published, without: reviewer-named }, then: { refused: [KE-P-03] } }
+      - { when: { do: published, answers: { harms-nobody: no } }, then: { refused: [KE-P-06] } }
+      - { when: { do: published, without: harms-nobody }, then: { refused: [KE-P-06] } }
+      - { when: { do: published, without: can-be-read-until }, then: { refused: [KE-P-04] } }
+
+# After a practice review of the Practice Review Group
+
+  practice-review-six-points-about-a-reviewer:
+    name: The partners consider each point about a reviewer, and no answer rules one out
+    rules: [KE-M-05]
+    from: below-notification-referred
+    given: [{ at: 2026-04-20, reach: reviewer-commissioned }]
+    rows:
+      - { when: { do: reviewer-commissioned, without: knows-reviews }, then: { refused: [KE-M-05] } }
+      - { when: { do: reviewer-commissioned, without: knows-research }, then: { refused: [KE-M-05] } }
+      - { when: { do: reviewer-commissioned, without: sees-complexity }, then: { refused: [KE-M-05] } }
+      - { when: { do: reviewer-commissioned, without: without-hindsight }, then: { refused: [KE-M-05] } }
+      - { when: { do: reviewer-commissioned, without: tells-findings }, then: { refused: [KE-M-05] } }
+      - { when: { do: reviewer-commissioned, answers: { knows-research: no } } }
+
+  practice-review-asked-in-writing:
+    name: The partners supervise the review, and ask the reviewer in writing
+    rules: [KE-G-11, KE-L-12]
+    from: below-notification-referred
+    given: [{ at: 2026-06-01, reach: final-report }]
+    rows:
+      - { when: { do: review-supervised, answer: asked }, then: { steps: { review-supervised: met } } }
+      - { when: { do: review-supervised, answer: asked, answers: { asked-in-writing: no } }, then: { refused: [KE-L-12] } }
+      - { when: { do: review-supervised, answer: asked, without: asked-in-writing }, then: { refused: [KE-L-12] } }
+      - { when: { do: review-supervised, answer: not-asked, without: asked-in-writing }, then: { steps: { review-supervised: met } } }
+      - { when: { by: partnership-manager, do: review-supervised, answer: asked }, then: { refused: [KE-G-11] } }
+
+  practice-review-report-finished:
+    name: The report is finished
+    from: below-notification-referred
+    given: [{ at: 2026-09-01, involve: [hospitals, education] }, { reach: final-report }]
+    when: { do: final-report }
+    then: { steps: { recommendations-made: open, staff-briefed: open, publication: open, publication-told: waits, published: waits }, options: { publication: [report, improvements] } }
+
+  practice-review-staff-briefed:
+    name: Each agency briefs its staff and says what shows the effect
+    rules: [KE-O-02, KE-O-03]
+    from: practice-review-report-finished
+    rows:
+      - { when: { by: hospitals, do: staff-briefed, answer: briefed }, then: { steps: { staff-briefed: open }, marked: { note: none } } }
+      - { when: { by: hospitals, do: staff-briefed, answer: briefed, without: effect-on-practice }, then: { marked: { note: [KE-O-03] } } }
+      - { when: { by: hospitals, do: staff-briefed, answer: nobody, without: effect-on-practice }, then: { marked: { note: none } } }
+
+  practice-review-no-plan-before-the-recommendations:
+    name: There is no action plan before there are recommendations, and no progress to tell
+    rules: [KE-N-03, KE-N-04]
+    from: practice-review-report-finished
+    rows:
+      - { when: { do: action-plans }, then: { refused: [KE-N-03] } }
+      - { when: { do: progress-reported }, then: { refused: [KE-N-04] } }
+
+  practice-review-plans:
+    name: Every recommendation has an action, and the partners hear how far these are
+    rules: [KE-N-01, KE-N-02, KE-N-03]
+    from: practice-review-report-finished
+    given: [{ do: recommendations-made }]
+    rows:
+      - { when: { do: action-plans }, then: { steps: { progress-reported: open }, tells: { progress-reported: [the safeguarding partners] } } }
+      - { when: { do: action-plans, answers: { every-recommendation: no } }, then: { refused: [KE-N-03] } }
+      - { when: { do: action-plans, without: every-recommendation }, then: { refused: [KE-N-03] } }
+
+  practice-review-published-unless:
+    name: The report is published, or it is said why not and what is published of the improvements
+    rules: [KE-P-01, KE-P-02, KE-P-05]
+    from: practice-review-report-finished
+    rows:
+      - { when: { decide: publication, option: report, present: [practice-review-group/health], without: [why-no-report, improvements-published] }, then: { steps: { publication: met, publication-told: open, published: open }, tells: { publication-told: [Child Safeguarding Practice Review Panel] } } }
+      - { when: { decide: publication, option: improvements, present: [practice-review-group/health] }, then: { steps: { publication: met } } }
+      - { when: { decide: publication, option: improvements, present: [practice-review-group/health], without: why-no-report }, then: { refused: [KE-P-01] } }
+      - { when: { decide: publication, option: improvements, present: [practice-review-group/health], without: improvements-published }, then: { refused: [KE-P-02] } }
+      - { when: { decide: publication, option: report, present: [practice-review-group/health], without: impact-managed }, then: { marked: { note: [KE-P-05] } } }
+      - { when: { decide: publication, option: report, by: board-chair }, then: { refused: [KE-P-01] } }
+      - { when: { do: published }, then: { refused: [KE-P-03] } }
+      - { when: { do: publication-told }, then: { refused: [KE-K-05] } }
+
+  practice-review-what-is-published:
+    name: It names the reviewer, harms nobody and can be read for a year
+    rules: [KE-P-03, KE-P-04, KE-P-06]
+    from: practice-review-report-finished
+    given: [{ decide: publication, option: report, present: [practice-review-group/health] }]
+    rows:
+      - { when: { do: published, answers: { can-be-read-until: 2027-10-01 } }, then: { steps: { published: met } } }
+      - { when: { do: published, answers: { reviewer-named: no } }, then: { refused: [KE-P-03] } }
+      - { when: { do: published, without: reviewer-named }, then: { refused: [KE-P-03] } }
+      - { when: { do: published, answers: { harms-nobody: no } }, then: { refused: [KE-P-06] } }
+      - { when: { do: published, without: harms-nobody }, then: { refused: [KE-P-06] } }
+      - { when: { do: published, without: can-be-read-until }, then: { refused: [KE-P-04] } }

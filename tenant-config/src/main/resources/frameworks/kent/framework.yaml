@@ -2,9 +2,12 @@
 
 partnership: kent
 name: Kent Safeguarding Children Multi-Agency Partnership
-version: 1
+version: 3
 in force from: 2020-03-09
-changes: First version, after the practice improvement framework of 2020.
+changes: >-
+  Third version. Agency summaries hold what the document asks for. The report that goes to the national Panel, a reviewer, an action plan and
+  a publication are each looked at by the document's own points. Agencies brief their staff and tell their inspectorates. Days on which the
+  office is closed count in the limits that law or national guidance sets.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -165,7 +168,9 @@ case duties:
     who: local-authority
     when: { all of: [{ fact: died }, { fact: looked-after }] }
     rule: KE-E-05
+    also carries: [KE-K-06]
     tells: [education-secretary, ofsted]
+    even when closed: yes
     set by case: The document sets no day for this notice.
 
 reviews:
@@ -177,7 +182,8 @@ reviews:
     says: Every case that was notified has a rapid review by the Rapid Review Group. Other cases go to the Practice Review Group.
     cites: Framework, Duty to notify
     level: refuse
-    for: { fact: panel-notified }
+    for: [{ fact: panel-notified }, { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: yes }]
+    otherwise: Refer a child's case that was not notified to the Practice Review Group. An adult's case is for the Kent and Medway Safeguarding Adults Board.
     tests:
       notification:
         name: Duty to notify
@@ -214,8 +220,8 @@ reviews:
         says: The death of a looked-after child is notified to the Secretary of State and Ofsted whatever its cause. A rapid review may not follow.
         cites: Framework, Duty to notify
         level: refuse
-        assumed: The Rapid Review Group decides whether a rapid review follows, and records why.
-        strength: mandatory
+        assumed: The notice is what has to follow. A rapid review follows where the local authority notified the national Panel as well.
+        strength: have regard
         all of: [{ fact: died }, { fact: looked-after }]
     referral:
       event: the notification was received
@@ -226,7 +232,7 @@ reviews:
       by: [local-authority]
       facts: [child-name, born, incident-on, council-aware, panel-notified, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       asks:
-        national-reference: { name: What is the national Panel's reference?, takes: short text, personal: no, rule: KE-F-02 }
+        national-reference: { name: What is the national Panel's reference?, hint: "Its online form asks for the day, time and place of the incident, and for each child the age, the health and where they live.", takes: short text, personal: no, rule: KE-F-02 }
         initial-assessment:
           name: What are the key areas for the rapid review?
           takes: text
@@ -239,6 +245,7 @@ reviews:
         duty: National Panel notified
         event: the national Panel was notified
         who: local-authority
+        done by referral: yes
         rule: KE-F-01
         says: Only the local authority notifies the national Panel.
         cites: Framework, Duty to notify
@@ -249,14 +256,16 @@ reviews:
             says: From becoming aware, the local authority has 5 working days to notify the national Panel and the partnership.
             cites: Framework, Duty to notify
             level: remind
-            assumed: The body of the document counts from becoming aware and its timetable from the incident. Becoming aware is taken.
+            assumed: The body of the document counts from becoming aware and its timetable from the incident. Becoming aware is taken. The day of the notification to the partnership holds for both, unless another is recorded.
             within: 5 working days
+            closed office days count: yes
             of: council-aware
       summaries-requested:
         duty: Agency summaries asked for
         event: the agency summaries were asked for
         who: partnership-manager
         rule: KE-A-05
+        also carries: [KE-L-05]
         tells: [practice-review-contact]
         limits:
           - rule: KE-H-02
@@ -278,6 +287,19 @@ reviews:
           nothing-held: Nothing held
           not-involved: Not involved
         asks:
+          basic-facts:
+            name: What are the basic facts that your agency holds?
+            hint: Be concise. Long chronologies are not needed.
+            takes: text
+            for: summary
+            rule: KE-L-02
+            says: "A summary gives the basic facts, how far the agency was involved, the learning, what was done about it, and what else is recommended."
+            cites: Framework, Initial scoping
+            level: warn
+          involvement: { name: How far was your agency involved with the child and the family?, takes: text, for: summary, rule: KE-L-02 }
+          summary-learning: { name: "What learning does the case offer, repeated from earlier reviews and new?", takes: text, for: summary, rule: KE-L-02 }
+          summary-action: { name: What has your agency done about it so far?, takes: text, for: summary, rule: KE-L-02 }
+          summary-recommendations: { name: What else do you recommend?, takes: text, for: summary, rule: KE-L-02 }
           died:
             for: death-forms
             must be: yes
@@ -440,11 +462,18 @@ reviews:
             level: refuse
           who-decided: { name: Who took part in the decision?, takes: text, rule: KE-G-04 }
           learning:
-            name: What learning does the case offer, repeated and new, and how will it spread?
+            name: What learning does the case offer, repeated and new?
             takes: text
             rule: KE-G-03
             says: The rapid review ends with the learning, the action taken so far, further recommendations and the decision.
             cites: "Framework, Appendix B"
+            level: refuse
+          learning-spread:
+            name: How will the learning spread?
+            takes: text
+            rule: KE-O-04
+            says: Immediate learning comes with a plan of how it spreads.
+            cites: Framework, Rapid Review meeting
             level: refuse
           more-learning: { name: What further learning may the case hold?, hint: Say “none” if there is none., takes: text, rule: KE-G-04 }
           action-taken: { name: What has been done so far?, takes: text, rule: KE-G-03 }
@@ -464,7 +493,7 @@ reviews:
         who: chair of rapid-review-group
         after: [decision]
         rule: KE-B-03
-        also carries: [KE-I-02]
+        also carries: [KE-I-02, KE-K-05]
         says: The chair of the Rapid Review Group alone passes its decisions to the national Panel.
         cites: "Framework, Strategic leadership and governance"
         level: refuse
@@ -475,6 +504,7 @@ reviews:
             cites: Framework, Timetable
             level: remind
             by: day 15
+            closed office days count: yes
             of: referral
         asks:
           covering-letter:
@@ -486,6 +516,18 @@ reviews:
             says: The outcome goes with supporting documents and a covering letter.
             cites: "Framework, Decision making"
             level: warn
+        must contain:
+          what-happened:
+            name: A brief account of what happened and its context
+            rule: KE-G-06
+            says: "A good report says what happened, why professionals decided as they did, how agencies worked together, whether that is common, what would have to be different, and how agencies learn from it."
+            cites: "Framework, Decision making"
+            level: warn
+          why-decided: { name: Why professionals decided as they did, rule: KE-G-06 }
+          how-together: { name: How agencies worked together and where they fell short, rule: KE-G-06 }
+          common-practice: { name: Whether that is common in practice, rule: KE-G-06 }
+          done-differently: { name: What would have to be done differently, rule: KE-G-06 }
+          how-learned: { name: What has to happen so that agencies learn from it, rule: KE-G-06 }
       reviewer-commissioned:
         duty: Reviewer commissioned
         who: safeguarding-partner
@@ -498,7 +540,41 @@ reviews:
         answers: { no-conflict: No conflict of interest, conflict: A real or perceived conflict of interest }
         asks:
           despite-conflict: { name: Why do the safeguarding partners commission this reviewer all the same?, takes: text, for: conflict, rule: KE-B-04 }
+          knows-reviews:
+            name: "Do they know such reviews, and can they engage with practitioners, children and families?"
+            takes: yes or no
+            personal: no
+            rule: KE-M-05
+            says: The safeguarding partners consider six points about a reviewer before they commission them.
+            cites: "Framework, Commissioning a reviewer"
+            level: refuse
+            assumed: Each point is considered. No answer by itself rules a reviewer out.
+          knows-research: { name: Do they know the research?, takes: yes or no, personal: no, rule: KE-M-05 }
+          sees-complexity: { name: Do they recognise how complex the circumstances are in which practitioners work?, takes: yes or no, personal: no, rule: KE-M-05 }
+          without-hindsight: { name: "Do they understand practice as it looked at the time, without hindsight?", takes: yes or no, personal: no, rule: KE-M-05 }
+          tells-findings: { name: Can they communicate findings well?, takes: yes or no, personal: no, rule: KE-M-05 }
         set by case: The document sets no day for commissioning.
+      review-supervised:
+        duty: Progress and quality of the review looked at
+        who: safeguarding-partner
+        after: [reviewer-commissioned]
+        rule: KE-G-11
+        says: The safeguarding partners supervise the review, so that it makes progress and is of good quality.
+        cites: Framework, Local Child Safeguarding Practice Reviews
+        level: remind
+        answers: { asked: The reviewer was asked for information, not-asked: Nothing had to be asked }
+        asks:
+          asked-in-writing:
+            name: Was the reviewer asked in writing?
+            takes: yes or no
+            personal: no
+            for: asked
+            must be: yes
+            rule: KE-L-12
+            says: A request to the reviewer for information is made in writing.
+            cites: Framework, Local Child Safeguarding Practice Reviews
+            level: refuse
+        set by case: The document sets no day for this.
       final-report:
         duty: Final report finished
         event: the final report was finished
@@ -517,6 +593,7 @@ reviews:
         who: rapid-review-group
         after: [final-report]
         rule: KE-H-09
+        also carries: [KE-N-01]
         says: Recommendations say what is to be done, by whom, by when, and what it changes for children.
         cites: Framework, Recommendations
         level: refuse
@@ -525,6 +602,114 @@ reviews:
           recommended-to: { name: "By whom, alone or together?", takes: text, rule: KE-H-09 }
           recommended-by: { name: By when?, takes: date, personal: no, rule: KE-H-09 }
           recommended-outcome: { name: What does it change for children?, takes: text, rule: KE-H-09 }
+        set by case: The document sets no day for this.
+      action-plans:
+        duty: Action plans made
+        who: partnership-manager
+        after: [recommendations-made]
+        rule: KE-N-03
+        says: "Action plans of single agencies, and of several together, answer the recommendations."
+        cites: Framework, Recommendations
+        level: refuse
+        asks:
+          every-recommendation: { name: Does every recommendation have an action of one agency or of several?, takes: yes or no, personal: no, must be: yes, rule: KE-N-03 }
+        set by case: The document sets no day for this.
+      progress-reported:
+        duty: Safeguarding partners told how far the actions are
+        who: partnership-manager
+        after: [action-plans]
+        rule: KE-N-04
+        also carries: [KE-N-02]
+        says: The safeguarding partners get regular reports on how far agencies are with their actions.
+        cites: Framework, Recommendations
+        level: remind
+        tells: safeguarding-partner
+        set by case: The document says “regular” and sets no interval.
+      staff-briefed:
+        duty: Staff briefed on the learning
+        who: each involved agency
+        after: [final-report]
+        rule: KE-O-02
+        says: Agencies see to it that their staff are fully briefed on the learning.
+        cites: Framework, Embedding learning
+        level: remind
+        answers: { briefed: Briefed, nobody: Nobody here needs it }
+        asks:
+          effect-on-practice:
+            name: What shows that the learning has an effect on frontline practice?
+            takes: text
+            for: briefed
+            rule: KE-O-03
+            says: Agencies give evidence of how the learning affects frontline practice.
+            cites: Framework, Embedding learning
+            level: warn
+        set by case: The document sets no day for this.
+      publication:
+        decision: What is published
+        event: the group decided on publication
+        who: rapid-review-group
+        after: [final-report]
+        rule: KE-P-01
+        says: "The report is published, unless the safeguarding partners find that inappropriate."
+        cites: Framework, Publication of the final report
+        level: refuse
+        assumed: The safeguarding partners decide it in the group that has the case.
+        options: { report: The report, improvements: Only what should improve }
+        if they disagree: group-disagreement
+        asks:
+          why-no-report: { name: Why is it inappropriate to publish the report?, takes: text, for: improvements, rule: KE-P-01 }
+          improvements-published:
+            name: What is published about the improvements?
+            takes: text
+            for: improvements
+            rule: KE-P-02
+            says: "Where the report is not published, what should improve is, as far as the partners find that appropriate."
+            cites: Framework, Publication of the final report
+            level: refuse
+          impact-managed:
+            name: "How is the effect on children, family members, practitioners and others managed?"
+            takes: text
+            rule: KE-P-05
+            says: The partners consider how the effect of the publication on those closely affected is managed.
+            cites: Framework, Publication of the final report
+            level: warn
+        set by case: The document sets no day for this.
+      publication-told:
+        duty: National Panel told what is published
+        who: chair of rapid-review-group
+        after: [publication]
+        rule: KE-K-05
+        tells: national-panel
+        set by case: The document sets no day for this.
+      published:
+        duty: Published
+        event: it was published
+        who: partnership-manager
+        after: [publication]
+        rule: KE-P-03
+        says: What is published names the reviewer.
+        cites: Framework, Publication of the final report
+        level: refuse
+        asks:
+          reviewer-named: { name: Does it name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03 }
+          harms-nobody:
+            name: Is it written so that it harms no child and no adult at risk?
+            takes: yes or no
+            personal: no
+            must be: yes
+            rule: KE-P-06
+            says: A report is written so that what is published harms no child and no adult at risk who is involved.
+            cites: Framework, Publication of the final report
+            level: refuse
+          can-be-read-until:
+            name: Until when can it be read?
+            hint: For at least a year.
+            takes: date
+            personal: no
+            rule: KE-P-04
+            says: What is published can be read for at least a year.
+            cites: Framework, Publication of the final report
+            level: refuse
         set by case: The document sets no day for this.
       board-informed:
         duty: Executive Board informed
@@ -545,6 +730,19 @@ reviews:
         cites: "Framework, Decision making"
         level: remind
         tells: [the agencies involved, the agency that referred]
+        notice says: There is an outcome.
+        set by case: The document sets no day for this.
+      inspectorates-told:
+        duty: Agency's own inspectorate told
+        who: each involved agency
+        after: [decision]
+        rule: KE-K-03
+        says: Agencies tell their own inspectorates where they have to.
+        cites: "Framework, Decision making"
+        level: remind
+        answers: { told: Told, not-needed: It does not have to be told }
+        asks:
+          inspectorate: { name: Which inspectorate did you tell?, takes: short text, for: told }
         set by case: The document sets no day for this.
       rationale-shared:
         duty: Rationale shared
@@ -558,6 +756,17 @@ reviews:
         tells: [the partners concerned, the family]
         set by case: The document sets no day for this.
 
+  death-in-care:
+    name: Notice of the death of a looked-after child
+    concept: notice of a death
+    rule: KE-E-05
+    for: [{ fact: died }, { fact: looked-after }]
+    otherwise: Refer another case as a Rapid Review if it was notified to the national Panel, and else to the Practice Review Group.
+    tests: {}
+    referral:
+      rule: KE-E-05
+      facts: [child-name, born, incident-on, council-aware, abuse, died, looked-after]
+
   practice-review:
     name: Practice Review Group
     concept: learning review
@@ -566,7 +775,8 @@ reviews:
     cites: Framework, Introduction
     level: refuse
     assumed: The document does not describe how it decides. No clock runs, and what follows from a practice review is the same as after a rapid review.
-    for: { none of: [{ fact: panel-notified }] }
+    for: [{ none of: [{ fact: panel-notified }] }, { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: yes }]
+    otherwise: Refer a child's case that was notified as a Rapid Review. An adult's case is for the Kent and Medway Safeguarding Adults Board.
     referral:
       rule: KE-E-10
       facts: [child-name, born, incident-on, council-aware, panel-notified, abuse, died, seriously-harmed, place, normally-resident, looked-after]
@@ -612,7 +822,31 @@ reviews:
         answers: { no-conflict: No conflict of interest, conflict: A real or perceived conflict of interest }
         asks:
           despite-conflict: { name: Why do the safeguarding partners commission this reviewer all the same?, takes: text, for: conflict, rule: KE-B-04 }
+          knows-reviews:
+            name: "Do they know such reviews, and can they engage with practitioners, children and families?"
+            takes: yes or no
+            personal: no
+            rule: KE-M-05
+          knows-research: { name: Do they know the research?, takes: yes or no, personal: no, rule: KE-M-05 }
+          sees-complexity: { name: Do they recognise how complex the circumstances are in which practitioners work?, takes: yes or no, personal: no, rule: KE-M-05 }
+          without-hindsight: { name: "Do they understand practice as it looked at the time, without hindsight?", takes: yes or no, personal: no, rule: KE-M-05 }
+          tells-findings: { name: Can they communicate findings well?, takes: yes or no, personal: no, rule: KE-M-05 }
         set by case: The document sets no day for commissioning.
+      review-supervised:
+        duty: Progress and quality of the review looked at
+        who: safeguarding-partner
+        after: [reviewer-commissioned]
+        rule: KE-G-11
+        answers: { asked: The reviewer was asked for information, not-asked: Nothing had to be asked }
+        asks:
+          asked-in-writing:
+            name: Was the reviewer asked in writing?
+            takes: yes or no
+            personal: no
+            for: asked
+            must be: yes
+            rule: KE-L-12
+        set by case: The document sets no day for this.
       final-report:
         duty: Final report finished
         event: the final report was finished
@@ -628,11 +862,89 @@ reviews:
         who: practice-review-group
         after: [final-report]
         rule: KE-H-09
+        also carries: [KE-N-01]
         asks:
           recommended: { name: What is to be done?, takes: text, rule: KE-H-09 }
           recommended-to: { name: "By whom, alone or together?", takes: text, rule: KE-H-09 }
           recommended-by: { name: By when?, takes: date, personal: no, rule: KE-H-09 }
           recommended-outcome: { name: What does it change for children?, takes: text, rule: KE-H-09 }
+        set by case: The document sets no day for this.
+      action-plans:
+        duty: Action plans made
+        who: partnership-manager
+        after: [recommendations-made]
+        rule: KE-N-03
+        asks:
+          every-recommendation: { name: Does every recommendation have an action of one agency or of several?, takes: yes or no, personal: no, must be: yes, rule: KE-N-03 }
+        set by case: The document sets no day for this.
+      progress-reported:
+        duty: Safeguarding partners told how far the actions are
+        who: partnership-manager
+        after: [action-plans]
+        rule: KE-N-04
+        also carries: [KE-N-02]
+        tells: safeguarding-partner
+        set by case: The document says “regular” and sets no interval.
+      staff-briefed:
+        duty: Staff briefed on the learning
+        who: each involved agency
+        after: [final-report]
+        rule: KE-O-02
+        answers: { briefed: Briefed, nobody: Nobody here needs it }
+        asks:
+          effect-on-practice:
+            name: What shows that the learning has an effect on frontline practice?
+            takes: text
+            for: briefed
+            rule: KE-O-03
+        set by case: The document sets no day for this.
+      publication:
+        decision: What is published
+        event: the group decided on publication
+        who: practice-review-group
+        after: [final-report]
+        rule: KE-P-01
+        options: { report: The report, improvements: Only what should improve }
+        if they disagree: not set
+        asks:
+          why-no-report: { name: Why is it inappropriate to publish the report?, takes: text, for: improvements, rule: KE-P-01 }
+          improvements-published:
+            name: What is published about the improvements?
+            takes: text
+            for: improvements
+            rule: KE-P-02
+          impact-managed:
+            name: "How is the effect on children, family members, practitioners and others managed?"
+            takes: text
+            rule: KE-P-05
+        set by case: The document sets no day for this.
+      publication-told:
+        duty: National Panel told what is published
+        who: partnership-manager
+        after: [publication]
+        rule: KE-K-05
+        tells: national-panel
+        set by case: The document sets no day for this.
+      published:
+        duty: Published
+        event: it was published
+        who: partnership-manager
+        after: [publication]
+        rule: KE-P-03
+        asks:
+          reviewer-named: { name: Does it name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03 }
+          harms-nobody:
+            name: Is it written so that it harms no child and no adult at risk?
+            takes: yes or no
+            personal: no
+            must be: yes
+            rule: KE-P-06
+          can-be-read-until:
+            name: Until when can it be read?
+            hint: For at least a year.
+            takes: date
+            personal: no
+            rule: KE-P-04
         set by case: The document sets no day for this.
       rationale-shared:
         duty: Rationale shared
@@ -646,11 +958,12 @@ access:
   declare first:
     no-conflict:
       name: I have no conflict of interest in this case
+      or dealt with: yes
       rule: KE-M-03
       says: Everybody who takes part in a review is asked to declare any potential conflict of interest.
       cites: "Framework, Approach to reviews"
       level: refuse
-      assumed: Who takes part sees nothing of a case before they have declared that they have none. The Partnership Team and the scrutineer are not asked.
+      assumed: Who takes part sees nothing of a case before they have declared that they have none, or it is recorded how theirs was dealt with. The Partnership Team and the scrutineer are not asked.
     confidentiality:
       name: I have signed the confidentiality agreement and keep to it
       rule: KE-M-04
@@ -660,6 +973,26 @@ access:
       assumed: Who takes part sees nothing of a case before they have said that they signed it.
 
 rules:
+  - rule: KE-K-05
+    says: The national Panel is told of every decision to commission a practice review and of every decision on its publication.
+    cites: "Framework, Strategic leadership and governance"
+    level: remind
+  - rule: KE-K-06
+    says: The Secretary of State and Ofsted are told of the death of a looked-after child.
+    cites: Framework, Duty to notify
+    level: remind
+  - rule: KE-L-05
+    says: Each agency's single point of contact commissions its summary and sends it back.
+    cites: Framework, Timetable
+    level: remind
+  - rule: KE-N-01
+    says: "Recommendations say what is required of agencies, together and singly, and by when, and aim at better outcomes for children."
+    cites: Framework, Recommendations
+    level: refuse
+  - rule: KE-N-02
+    says: The safeguarding partners monitor and oversee all recommendations through the Partnership Team.
+    cites: Framework, Recommendations
+    level: remind
   - rule: KE-M-06
     says: The Partnership Team makes the case report from the summaries.
     cites: Framework, Timetable

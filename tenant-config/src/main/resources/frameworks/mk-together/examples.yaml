@@ -187,7 +187,7 @@ examples:
 
   death-in-care-notice:
     name: A looked-after child's death without abuse opens the notice to the Education Secretary and Ofsted
-    rules: [MK-E-04]
+    rules: [MK-E-04, MK-K-09]
     review: child-rapid-review
     facts: { subject: child, abuse: neither, died: yes, died-on: 2026-02-27, seriously-harmed: no, place: our-area, looked-after: yes, care-leaver: no, born: 2012-03-01, council-aware: 2026-02-27, professional-aware: 2026-02-27 10:00 }
     when: { at: 2026-03-02, refer: child-rapid-review }
@@ -211,10 +211,14 @@ examples:
     name: The council's two notices are owed whichever review the case is referred for
     rules: [MK-E-04, MK-F-01, MK-H-02]
     review: learning-exercise
-    facts: { subject: child, abuse: suspected, died: yes, looked-after: yes, council-aware: 2026-02-27, threshold-disputed: no }
+    facts: { subject: child, abuse: suspected, died: yes, place: our-area, looked-after: yes, council-aware: 2026-02-27, threshold-disputed: no }
     rows:
       - { when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: open, care-death-notice: open }, due: { MK-H-02: 2026-03-06 } } }
-      - { facts: { died: no }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: open, care-death-notice: not asked } } }
+      - { facts: { died: no, seriously-harmed: yes }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: open, care-death-notice: not asked } } }
+      - { name: Nobody was harmed, facts: { died: no, seriously-harmed: no }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: not asked } } }
+      - { name: Harmed elsewhere in England, facts: { place: elsewhere-in-england, normally-resident: yes }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: not asked } } }
+      - { name: A child of ours harmed abroad, facts: { place: outside-england, normally-resident: yes }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: open } } }
+      - { name: Another area's child harmed abroad, facts: { place: outside-england, normally-resident: no }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: not asked } } }
       - { facts: { abuse: neither }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: not asked, care-death-notice: open } } }
       - { facts: { subject: adult }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: not asked, care-death-notice: waits } } }
       - { name: A child and an adult, facts: { subject: both }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: open } } }
@@ -269,7 +273,7 @@ examples:
     name: A domestic homicide is of somebody of 16 or over, by violence, abuse or neglect, by somebody close
     rules: [MK-E-07]
     review: domestic-homicide-rapid-review
-    facts: { died: yes, born: 2010-02-26, died-on: 2026-02-26, violent-death: yes, by-whom: household }
+    facts: { died: yes, born: 2010-02-26, died-on: 2026-02-26, violent-death: yes, by-whom: household, coercion: no, honour-based: no, suicide-after-abuse: no }
     rows:
       - { then: { tests: { MK-E-07: yes } } }
       - { facts: { died-on: 2026-02-25 }, then: { tests: { MK-E-07: no } } }
@@ -283,12 +287,14 @@ examples:
     name: Coercion, honour-based abuse and suicide after domestic abuse are included, each alone
     rules: [MK-E-08]
     review: domestic-homicide-rapid-review
-    facts: { coercion: no, honour-based: no, suicide-after-abuse: no, violent-death: no }
+    facts: { died: yes, born: 1990-02-26, died-on: 2026-02-26, coercion: no, honour-based: no, suicide-after-abuse: no, violent-death: no, by-whom: partner }
     rows:
-      - { then: { tests: { MK-E-08: no } } }
-      - { facts: { coercion: yes }, then: { tests: { MK-E-08: yes } } }
-      - { facts: { honour-based: yes }, then: { tests: { MK-E-08: yes } } }
-      - { facts: { suicide-after-abuse: yes }, then: { tests: { MK-E-08: yes } } }
+      - { then: { tests: { MK-E-07: no } } }
+      - { facts: { coercion: yes }, then: { tests: { MK-E-07: yes } } }
+      - { facts: { honour-based: yes }, then: { tests: { MK-E-07: yes } } }
+      - { name: By somebody who was not close, facts: { coercion: yes, by-whom: other }, then: { tests: { MK-E-07: no } } }
+      - { name: A suicide, facts: { suicide-after-abuse: yes, by-whom: other }, then: { tests: { MK-E-07: yes } } }
+      - { name: A suicide of somebody of 15, facts: { suicide-after-abuse: yes, born: 2010-02-27 }, then: { tests: { MK-E-07: no } } }
 
 # Referrals
 
@@ -383,12 +389,12 @@ examples:
 
   threshold-agreed:
     name: Once the threshold is agreed the review begins, and the national Panel's window opens on day 2
-    rules: [MK-F-06, MK-G-05, MK-H-04, MK-G-08]
+    rules: [MK-F-06, MK-G-05, MK-H-04, MK-G-08, MK-K-01, MK-K-02, MK-K-03]
     from: child-referred
     given: [{ at: 2026-03-03, do: threshold-agreement, answer: panel }]
     when: { do: begin }
     then:
-      steps: { begin: met, strategy-minutes: open, national-panel-notice: open, agency-information: open, facilitate: open, recommendation: waits, scrutineer: waits }
+      steps: { begin: met, strategy-minutes: open, national-panel-notice: open, agency-information: open, facilitate: open, recommendation: open, scrutineer: waits }
       tells:
         referral-form: none
         serious-incident-notification: [Ofsted, MK Together Team]
@@ -600,7 +606,7 @@ examples:
     rules: [MK-H-09, MK-H-07]
     from: adult-referred
     rows:
-      - { when: { at: 2026-04-10, extend: recommendation, limit: MK-H-07, until: 2026-04-29 }, then: { due: { MK-H-07: 2026-04-29 } } }
+      - { when: { at: 2026-04-10, extend: recommendation, limit: MK-H-07, until: 2026-04-29 }, then: { due: { MK-H-07: 2026-04-29, MK-H-10: 2026-04-08, MK-H-11: 2026-04-24, MK-H-12: 2026-04-28, MK-H-13: 2026-04-29 } } }
       - { when: { at: 2026-04-10, by: director-adults, extend: recommendation, limit: MK-H-07, until: 2026-04-29 }, then: { refused: [MK-H-09] } }
       - { when: { at: 2026-04-10, by: mkuh, extend: recommendation, limit: MK-H-07, until: 2026-04-29 }, then: { refused: [MK-H-09] } }
       - { when: { at: 2026-04-10, by: mk-together-team, extend: recommendation, limit: MK-H-07, until: 2026-04-29 }, then: { refused: [MK-H-09] } }
@@ -610,7 +616,7 @@ examples:
     rules: [MK-H-09, MK-H-08]
     from: death-referred
     rows:
-      - { when: { at: 2026-03-18, extend: recommendation, limit: MK-H-08, until: 2026-04-14 }, then: { due: { MK-H-08: 2026-04-14 } } }
+      - { when: { at: 2026-03-18, extend: recommendation, limit: MK-H-08, until: 2026-04-14 }, then: { due: { MK-H-08: 2026-04-14, MK-H-10: 2026-03-16, MK-H-11: 2026-04-09, MK-H-12: 2026-04-13, MK-H-13: 2026-04-14 } } }
       - { when: { at: 2026-03-18, by: director-adults, extend: recommendation, limit: MK-H-08, until: 2026-04-14 }, then: { refused: [MK-H-09] } }
       - { when: { at: 2026-03-18, by: mkuh, extend: recommendation, limit: MK-H-08, until: 2026-04-14 }, then: { refused: [MK-H-09] } }
 
@@ -850,14 +856,10 @@ examples:
 # What comes before the panel
 
   not-past-the-team:
-    name: The panel decides nothing on a case whose referral the team does not have
-    rules: [MK-F-15]
+    name: A child's referral is the form, so that nothing more has to be recorded of it
+    rules: [MK-F-15, MK-H-01]
     from: child-referred
-    given:
-      - { at: 2026-03-03, do: threshold-agreement, answer: strategy-meeting }
-      - { do: begin }
-    when: { at: 2026-03-17, decide: recommendation, option: nfa, present: [director-children, icb-chief-nurse, detective-inspector] }
-    then: { refused: [MK-I-04] }
+    then: { steps: { referral-form: met } }
 
   not-before-it-has-begun:
     name: The panel decides nothing before the rapid review has begun
@@ -878,12 +880,10 @@ examples:
     from: child-referred
 
   adult-not-past-the-team:
-    name: The panel decides nothing on an adult's case whose referral the team does not have
+    name: An adult's referral is the form
     rules: [MK-F-15, MK-G-02]
     from: adult-referred
-    given: [{ at: 2026-03-24, do: begin }]
-    when: { at: 2026-04-10, decide: recommendation, option: nfa, present: [director-adults, icb-chief-nurse, detective-inspector] }
-    then: { refused: [MK-I-04] }
+    then: { steps: { referral-form: met } }
 
   adult-not-before-it-has-begun:
     name: The panel decides nothing on an adult's case before the rapid review has begun
@@ -894,12 +894,10 @@ examples:
     then: { refused: [MK-I-04] }
 
   death-not-past-the-team:
-    name: The panel decides nothing on a domestic homicide that the team does not have
+    name: The referral of a domestic homicide is the form
     rules: [MK-F-15, MK-G-03]
     from: death-referred
-    given: [{ at: 2026-03-03, do: begin }]
-    when: { at: 2026-03-17, decide: recommendation, option: nfa, present: [director-adults, icb-chief-nurse, detective-inspector] }
-    then: { refused: [MK-I-04] }
+    then: { steps: { referral-form: met } }
 
   death-not-before-it-has-begun:
     name: The panel decides nothing on a domestic homicide before the rapid review has begun
@@ -1055,11 +1053,18 @@ examples:
 
   not-published-before-the-national-panel:
     name: No report on a child is published before the national Panel has it
-    rules: [MK-H-15]
+    rules: [MK-H-15, MK-P-02]
     from: report-signed-off
     given: [{ at: 2026-03-23, decide: partnership-considers, option: considered, present: [director-adults, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }]
     when: { at: 2026-04-02, do: publication }
     then: { refused: [MK-G-17] }
+
+  last-day-before-the-plan:
+    name: Once publication is planned for Wednesday 1 April 2026, the national Panel has the report by Monday 23 March
+    rules: [MK-H-15]
+    from: report-signed-off
+    when: { plan: publication, for: 2026-04-01 }
+    then: { due: { MK-H-15: "2026-03-23, not running" } }
 
   seven-working-days:
     name: A report that the national Panel has on Monday 23 March 2026 is published on Wednesday 1 April at the earliest
@@ -1451,12 +1456,12 @@ examples:
     then: { refused: [MK-G-12] }
 
   exercise-not-before-the-information:
-    name: No exercise is held before the agencies' information is in
+    name: An exercise does not wait for an agency that says nothing
     rules: [MK-G-12]
     from: exercise-accepted
-    given: [{ do: referral-to-members }]
+    given: [{ involve: [cnwl] }, { do: referral-to-members }]
     when: { by: review-group/health, do: desktop-exercise }
-    then: { refused: [MK-G-12] }
+    then: { steps: { agency-information: open, desktop-exercise: met } }
 
   exercise-held:
     name: The Review Group holds the exercise, and learning follows
@@ -1522,16 +1527,23 @@ examples:
     name: After senior management it is for the representatives
     rules: [MK-J-05]
     from: difference-raised
-    given: [{ involve: [cnwl] }, { do: senior-management, agency: cnwl, answer: not-resolved }]
+    given: [{ do: senior-management, answer: not-resolved }]
     rows:
       - { when: { by: mktsp/mental-health, do: representative, answer: resolved }, then: { steps: { decision: not asked } } }
       - { when: { by: mktsp/mental-health, do: representative, answer: not-resolved }, then: { steps: { decision: open } } }
+
+  difference-resolved:
+    name: What senior management resolved goes no further
+    rules: [MK-J-05]
+    from: difference-raised
+    when: { do: senior-management, answer: resolved }
+    then: { steps: { representative: not asked, decision: not asked } }
 
   lead-partners-turn:
     name: The Lead Safeguarding Partners decide last, with the scrutineer, and say what
     rules: [MK-J-05]
     from: difference-raised
-    given: [{ involve: [cnwl] }, { do: senior-management, agency: cnwl, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }]
+    given: [{ do: senior-management, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }]
     rows:
       - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive], without: decided }, then: { refused: [MK-J-05] } }
       - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive], without: scrutineer-heard }, then: { refused: [MK-J-05] } }
@@ -1855,3 +1867,269 @@ examples:
     rows:
       - { when: { at: 2024-11-04, fulfil: { review-highlights: 2024-10-07 } }, then: { duties: { review-highlights: kept, assurance-highlights: by 2024-12-31, delivery-highlights: by 2024-12-31, child-death-highlights: by 2024-12-31 } } }
       - { when: { at: 2025-01-06, fulfil: { assurance-highlights: 2024-10-07, delivery-highlights: 2024-10-07, child-death-highlights: 2024-10-07 } }, then: { duties: { review-highlights: "missed 2024-12-31, by 2025-03-31", assurance-highlights: by 2025-03-31, delivery-highlights: by 2025-03-31, child-death-highlights: by 2025-03-31 } } }
+
+# A death in care that no review follows
+
+  death-in-care-referred:
+    name: A death in care is entered by itself, and the council owes the notice and nothing else
+    rules: [MK-E-04]
+    review: death-in-care
+    facts: { subject: child, died: yes, looked-after: yes, care-leaver: no, abuse: neither, born: 2012-03-01, died-on: 2026-02-27 }
+    rows:
+      - { when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { steps: { care-death-notice: open, serious-incident-notification: not asked } } }
+      - { facts: { subject: both }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { steps: { care-death-notice: open } } }
+      - { name: A care leaver of 24, facts: { subject: adult, looked-after: no, care-leaver: yes, born: 2001-03-01 }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { steps: { care-death-notice: open } } }
+      - { name: A care leaver of 25, facts: { subject: adult, looked-after: no, care-leaver: yes, born: 2001-02-27 }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04], says: refer it as a rapid review } }
+      - { name: An adult who never was in care, facts: { subject: adult }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04] } }
+      - { name: A child who was not looked after, facts: { looked-after: no }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04] } }
+      - { name: Nobody died, facts: { died: no }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04] } }
+
+  what-the-national-panel-is-told:
+    name: The national Panel is notified of what the test of a serious incident holds
+    rules: [MK-K-04]
+    review: child-rapid-review
+    facts: { subject: child, abuse: suspected, died: no, seriously-harmed: yes, place: our-area, normally-resident: no }
+    given: [{ at: 2026-03-02, refer: child-rapid-review }]
+    rows:
+      - { when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
+      - { facts: { abuse: known }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
+      - { facts: { died: yes, seriously-harmed: no }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
+      - { facts: { abuse: neither }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
+      - { facts: { seriously-harmed: no }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
+      - { facts: { place: elsewhere-in-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
+      - { facts: { place: outside-england }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
+      - { facts: { place: outside-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
+
+# What agencies give
+
+  one-chronology:
+    name: The agencies' chronologies stand in one order by day, and what they know beside them
+    rules: [MK-L-01, MK-L-05]
+    from: child-referred
+    given:
+      - { at: 2026-03-03, do: threshold-agreement, answer: strategy-meeting }
+      - { involve: [tvp, mkuh, education] }
+      - { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, event: A second call came in. }, { day: 2025-09-01, event: A call came in. }] } }
+      - { by: mkuh, do: agency-information, answer: return, answers: { chronology: [{ day: 2025-10-05, event: Seen in a clinic., source: Hospital record }] } }
+      - { by: education, do: agency-information, answer: nothing-held }
+    then: { entries: { child-chronology: [tvp 2025-09-01, mkuh 2025-10-05, tvp 2025-11-20] }, drawn: { child-chronology: [agency-information tvp, agency-information mkuh, agency-information education] }, marked: { note: none } }
+
+  one-chronology-on-an-adult:
+    name: So they do for an adult
+    rules: [MK-L-01, MK-L-05]
+    from: adult-referred
+    given:
+      - { involve: [tvp, cnwl] }
+      - { by: tvp, do: agency-information, answer: return, answers: { chronology: [{ day: 2025-11-20, event: A call came in. }] } }
+      - { by: cnwl, do: agency-information, answer: return, answers: { chronology: [{ day: 2025-09-01, event: A first visit. }] } }
+    then: { entries: { adult-chronology: [cnwl 2025-09-01, tvp 2025-11-20] } }
+
+  one-chronology-on-a-death:
+    name: And after a domestic homicide
+    rules: [MK-L-01, MK-L-05]
+    from: death-referred
+    given:
+      - { involve: [tvp, cnwl] }
+      - { by: tvp, do: agency-information, answer: return, answers: { chronology: [{ day: 2025-11-20, event: A call came in. }] } }
+      - { by: cnwl, do: agency-information, answer: return, answers: { chronology: [{ day: 2025-09-01, event: A first visit. }] } }
+    then: { entries: { death-chronology: [cnwl 2025-09-01, tvp 2025-11-20] } }
+
+  one-chronology-for-an-exercise:
+    name: And for an exercise
+    rules: [MK-L-01, MK-L-05]
+    from: exercise-accepted
+    given:
+      - { involve: [tvp, cnwl] }
+      - { by: tvp, do: agency-information, answer: return, answers: { chronology: [{ day: 2025-11-20, event: A call came in. }] } }
+      - { by: cnwl, do: agency-information, answer: return, answers: { chronology: [{ day: 2025-09-01, event: A first visit. }] } }
+    then: { entries: { exercise-chronology: [cnwl 2025-09-01, tvp 2025-11-20] } }
+
+  of-value-to-the-partnership:
+    name: An agency that learned by itself says whether the partnership can learn from it, and then its report is presented
+    rules: [MK-F-13, MK-F-14]
+    review: single-agency-learning
+    facts: { subject: adult }
+    given:
+      - { at: 2026-03-02, by: mkuh, refer: single-agency-learning }
+      - { involve: [mkuh] }
+    rows:
+      - { when: { do: presented }, then: { refused: [MK-F-14] } }
+      - { when: { by: mkuh, do: threshold-considered, answer: not-met, without: of-value }, then: { refused: [MK-F-13] } }
+      - { when: { by: mkuh, do: threshold-considered, answer: not-met, answers: { of-value: yes } }, then: { steps: { presented: open }, tells: { presented: [Assurance Group] } } }
+      - { when: { by: mkuh, do: threshold-considered, answer: statutory-review, without: of-value }, then: { steps: { presented: open } } }
+
+  referrer-hears-from-the-chair:
+    name: Whoever referred a case for an exercise hears from the chair, accepted or not
+    rules: [MK-K-10]
+    from: exercise-referred
+    rows:
+      - { when: { by: mkuh-head-of-safeguarding, do: referrer-answered }, then: { refused: [MK-K-10] } }
+      - { when: { by: mkuh-head-of-safeguarding, decide: suitability, option: declined }, then: { steps: { referrer-answered: open }, tells: { referrer-answered: [the agency that referred] } } }
+      - { when: { by: mkuh-head-of-safeguarding, decide: suitability, option: accepted }, then: { steps: { referrer-answered: open } } }
+
+# What a plan holds, who carries it out and who hears of it
+
+  plan-is-smart:
+    name: The plan after the review of a child has an owner, a measure and a day for each action, and the Review Group agrees it
+    rules: [MK-N-01, MK-N-08]
+    from: report-signed-off
+    rows:
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { smart: no } }, then: { refused: [MK-N-08] } }
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }, then: { refused: [MK-N-08] } }
+      - { when: { decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }, then: { steps: { action-plan: met } } }
+      - { when: { decide: action-plan, option: signed-off, by: mk-together-team }, then: { refused: [MK-I-10] } }
+
+  plan-handed-over:
+    name: The Delivery Group takes the plan over and reports on it, and nobody reports before
+    rules: [MK-N-02, MK-N-04, MK-N-05]
+    from: report-signed-off
+    given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
+    rows:
+      - { when: { by: delivery/health, do: progress-reported }, then: { refused: [MK-N-04] } }
+      - { when: { do: learning }, then: { steps: { progress-reported: open, practice-tested: waits }, tells: { learning: [Delivery Group], progress-reported: [Assurance Group] } } }
+
+  practice-tested:
+    name: The Assurance Group hears how far the actions are, and then decides what is tested
+    rules: [MK-I-12, MK-N-04, MK-N-05]
+    from: report-signed-off
+    given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }, { do: learning }]
+    rows:
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { refused: [MK-I-12] } }
+      - { when: { by: delivery/health, do: progress-reported }, then: { steps: { practice-tested: open } } }
+      - { when: { by: review-group/health, do: progress-reported }, then: { refused: [MK-N-04] } }
+
+  what-is-tested:
+    name: It says what is tested, and how
+    rules: [MK-I-12]
+    from: report-signed-off
+    given: [{ reach: practice-tested }]
+    rows:
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { practice-tested: met } } }
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police], without: what-is-tested }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
+
+  no-plan-no-progress:
+    name: Where no actions are needed nobody reports on any
+    rules: [MK-N-04]
+    from: report-signed-off
+    given: [{ decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
+    when: { do: learning }
+    then: { steps: { progress-reported: not asked, practice-tested: not asked } }
+
+  adult-plan-is-smart:
+    name: The plan after the review of an adult has an owner, a measure and a day for each action, and the Review Group agrees it
+    rules: [MK-N-01, MK-N-08]
+    from: adult-report-signed-off
+    rows:
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { smart: no } }, then: { refused: [MK-N-08] } }
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }, then: { refused: [MK-N-08] } }
+      - { when: { decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }, then: { steps: { action-plan: met } } }
+      - { when: { decide: action-plan, option: signed-off, by: mk-together-team }, then: { refused: [MK-I-10] } }
+
+  adult-plan-handed-over:
+    name: The Delivery Group takes the plan over and reports on it, and nobody reports before
+    rules: [MK-N-02, MK-N-04, MK-N-05]
+    from: adult-report-signed-off
+    given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
+    rows:
+      - { when: { by: delivery/health, do: progress-reported }, then: { refused: [MK-N-04] } }
+      - { when: { do: learning }, then: { steps: { progress-reported: open, practice-tested: waits }, tells: { learning: [Delivery Group], progress-reported: [Assurance Group] } } }
+
+  adult-practice-tested:
+    name: The Assurance Group hears how far the actions are, and then decides what is tested
+    rules: [MK-I-12, MK-N-04, MK-N-05]
+    from: adult-report-signed-off
+    given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }, { do: learning }]
+    rows:
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { refused: [MK-I-12] } }
+      - { when: { by: delivery/health, do: progress-reported }, then: { steps: { practice-tested: open } } }
+      - { when: { by: review-group/health, do: progress-reported }, then: { refused: [MK-N-04] } }
+
+  adult-what-is-tested:
+    name: It says what is tested, and how
+    rules: [MK-I-12]
+    from: adult-report-signed-off
+    given: [{ reach: practice-tested }]
+    rows:
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { practice-tested: met } } }
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police], without: what-is-tested }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
+
+  adult-no-plan-no-progress:
+    name: Where no actions are needed nobody reports on any
+    rules: [MK-N-04]
+    from: adult-report-signed-off
+    given: [{ decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
+    when: { do: learning }
+    then: { steps: { progress-reported: not asked, practice-tested: not asked } }
+
+  death-plan-is-smart:
+    name: The plan after the review of a domestic homicide has an owner, a measure and a day for each action, and the Review Group agrees it
+    rules: [MK-N-01, MK-N-08]
+    from: death-report-signed-off
+    rows:
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { smart: no } }, then: { refused: [MK-N-08] } }
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }, then: { refused: [MK-N-08] } }
+      - { when: { decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police], without: smart }, then: { steps: { action-plan: met } } }
+      - { when: { decide: action-plan, option: signed-off, by: mk-together-team }, then: { refused: [MK-I-10] } }
+
+  death-plan-handed-over:
+    name: The Delivery Group takes the plan over and reports on it, and nobody reports before
+    rules: [MK-N-02, MK-N-04, MK-N-05]
+    from: death-report-signed-off
+    given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: no } }, { by: review-group/health, do: learning-bulletin }]
+    rows:
+      - { when: { by: delivery/health, do: progress-reported }, then: { refused: [MK-N-04] } }
+      - { when: { do: learning }, then: { steps: { progress-reported: open, practice-tested: waits, dasp-reports: not asked }, tells: { learning: [Delivery Group], progress-reported: [Assurance Group] } } }
+
+  death-practice-tested:
+    name: The Assurance Group hears how far the actions are, and then decides what is tested
+    rules: [MK-I-12, MK-N-04, MK-N-05]
+    from: death-report-signed-off
+    given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }, { do: learning }]
+    rows:
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { refused: [MK-I-12] } }
+      - { when: { by: delivery/health, do: progress-reported }, then: { steps: { practice-tested: open } } }
+      - { when: { by: review-group/health, do: progress-reported }, then: { refused: [MK-N-04] } }
+
+  death-what-is-tested:
+    name: It says what is tested, and how
+    rules: [MK-I-12]
+    from: death-report-signed-off
+    given: [{ reach: practice-tested }]
+    rows:
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { practice-tested: met } } }
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police], without: what-is-tested }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
+
+  death-no-plan-no-progress:
+    name: Where no actions are needed nobody reports on any
+    rules: [MK-N-04]
+    from: death-report-signed-off
+    given: [{ decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
+    when: { do: learning }
+    then: { steps: { progress-reported: not asked, practice-tested: not asked, dasp-reports: not asked } }
+
+  actions-with-the-domestic-abuse-board:
+    name: The domestic abuse board reports to the Delivery Group on the actions that sit with it
+    rules: [MK-N-06, MK-N-07]
+    from: death-report-signed-off
+    rows:
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: yes } }, then: { steps: { dasp-reports: open }, tells: { dasp-reports: [Delivery Group] } } }
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: no } }, then: { steps: { dasp-reports: not asked } } }
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: actions-with-dasp }, then: { marked: { note: [MK-C-10, MK-N-06] } } }
+
+  exercise-plan-followed:
+    name: The plan after an exercise is reported on too, and none where none was needed
+    rules: [MK-N-04, MK-I-12]
+    from: exercise-accepted
+    given: [{ reach: learning }]
+    rows:
+      - { when: { do: learning, answer: plan }, then: { steps: { progress-reported: open, practice-tested: waits }, tells: { progress-reported: [Assurance Group] } } }
+      - { when: { do: learning, answer: no-plan }, then: { steps: { progress-reported: not asked, practice-tested: not asked } } }
+
+  exercise-what-is-tested:
+    name: What is tested after an exercise is decided after the report
+    rules: [MK-I-12]
+    from: exercise-accepted
+    given: [{ reach: progress-reported }]
+    rows:
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { refused: [MK-I-12] } }
+      - { when: { by: delivery/health, do: progress-reported }, then: { steps: { practice-tested: open } } }

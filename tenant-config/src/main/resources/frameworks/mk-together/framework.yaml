@@ -3,9 +3,13 @@
 
 partnership: mk-together
 name: MK Together
-version: 1
+version: 3
 in force from: 2024-10-01
-changes: First version, after the handbook of October 2024 and the collaborative learning threshold document.
+changes: >-
+  Third version. Agencies can give a chronology, and all of them stand in one order. Each action of a plan has an owner, a measure and a
+  day, the Delivery Group reports on it, and the Assurance Group decides what is tested. Whoever asks for an exercise hears what came of
+  it. When an agency's information is overdue, its member of the Review Group is told. Days on which the office is closed count in the
+  limits that law or national guidance sets.
 
 documents:
   Handbook: MK Together Partnership Handbook, October 2024
@@ -156,6 +160,7 @@ facts:
     one of: { our-area: In Milton Keynes, elsewhere-in-the-uk: Elsewhere in the United Kingdom, abroad: Abroad }
     personal: no
   agreed-with-partnership: { name: The other partnership concerned has agreed that the death is reviewed here, takes: yes or no, personal: no }
+  actions-with-dasp: { name: Some of the actions sit with the Domestic Abuse Strategic Partnership Board, takes: yes or no, personal: no }
   suicide-after-abuse: { name: Suicide of somebody known to have suffered domestic abuse, takes: yes or no, personal: no }
 
 bodies:
@@ -584,11 +589,20 @@ case duties:
     duty: Serious incident notification
     event: the serious incident was notified
     who: local-authority
-    when: { all of: [{ fact: subject, is: [child, both] }, { fact: abuse, is: [known, suspected] }] }
+    when:
+      all of:
+        - { fact: subject, is: [child, both] }
+        - { fact: abuse, is: [known, suspected] }
+        - any of: [{ fact: died }, { fact: seriously-harmed }]
+        - any of:
+            - { fact: place, is: our-area }
+            - all of: [{ fact: normally-resident }, { fact: place, is: outside-england }]
     rule: MK-F-01
     says: Only the council makes the serious incident notification.
     cites: Thresholds, Escalation of disagreement
     level: refuse
+    assumed: It is owed where the test of a serious incident is met, and nowhere else.
+    also carries: [MK-K-01]
     tells: [ofsted, mk-together-team]
     limits:
       - rule: MK-H-02
@@ -596,6 +610,7 @@ case duties:
         cites: Thresholds, Appendix 1
         level: remind
         within: 5 working days
+        closed office days count: yes
         of: council-aware
   care-death-notice:
     duty: Notice of a death in care
@@ -607,7 +622,9 @@ case duties:
             - all of: [{ fact: subject, is: [child, both] }, { fact: looked-after }]
             - all of: [{ fact: care-leaver }, { born: born, on: died-on, under age: 25, words: The person was not yet 25 }]
     rule: MK-E-04
+    also carries: [MK-K-09]
     tells: [education-secretary, ofsted]
+    even when closed: yes
     set by case: The documents set no time limit for this notice.
 
 reviews:
@@ -649,8 +666,8 @@ reviews:
         says: When a looked-after child dies, or a care leaver up to the age of 24, that is notified whatever the cause.
         cites: Thresholds, Threshold
         level: refuse
-        assumed: Up to 24 runs until the 25th birthday.
-        strength: mandatory
+        assumed: Up to 24 runs until the 25th birthday. The notice is what has to follow, not a rapid review.
+        strength: have regard
         all of:
           - { fact: died }
           - any of:
@@ -689,6 +706,7 @@ reviews:
       referral-form:
         duty: Referral form sent to the MK Together Team
         who: mk-together-team
+        done by referral: yes
         rule: MK-F-15
         says: Every such incident comes to the panel through the MK Together Team.
         cites: Handbook, Appendix 4
@@ -698,7 +716,7 @@ reviews:
             says: The referral form reaches the MK Together Team within 24 hours of a professional becoming aware.
             cites: Handbook, Appendix 4
             level: remind
-            assumed: The 24 hours are hours of the clock. A late referral is taken and shown as late.
+            assumed: The 24 hours are hours of the clock. The referral is the form. A late one is taken and shown as late.
             within: 24 hours
             of: professional-aware
       threshold-agreement:
@@ -729,7 +747,9 @@ reviews:
         who: mk-together-team
         after: [{ threshold-agreement: [strategy-meeting, panel] }]
         rule: MK-F-06
+        also carries: [MK-K-02, MK-K-03]
         tells: [lcrp, safeguarding-scrutineer, chair of review-group]
+        notice says: A rapid review has begun.
         limits:
           - rule: MK-H-03
             says: On day 1 the MK Together Team tells the panel, the scrutineer and the chair of the Review Group, and begins the rapid review.
@@ -753,6 +773,13 @@ reviews:
       national-panel-notice:
         duty: National Panel notified
         who: safeguarding-and-quality
+        when:
+          all of:
+            - { fact: abuse, is: [known, suspected] }
+            - any of: [{ fact: died }, { fact: seriously-harmed }]
+            - any of:
+                - { fact: place, is: our-area }
+                - all of: [{ fact: normally-resident }, { fact: place, is: outside-england }]
         after: [{ threshold-agreement: [strategy-meeting, panel] }]
         rule: MK-K-04
         says: The council's Safeguarding and Quality team notifies the national Panel by its online form.
@@ -769,9 +796,10 @@ reviews:
             of: referral
           - rule: MK-H-02
             within: 5 working days
+            closed office days count: yes
             of: council-aware
         asks:
-          panel-reference: { name: The national Panel's reference, takes: short text, personal: no }
+          panel-reference: { name: The national Panel's reference, hint: "Its online form asks for the day, time and place of the incident, and for each child the age, the health and where they live.", takes: short text, personal: no }
       agency-information:
         duty: Agency information returned
         event: the agencies' information was in
@@ -781,7 +809,13 @@ reviews:
         says: Each agency's member of the Review Group sees to it that the agency answers in time and well.
         cites: Handbook, Review terms of reference
         level: remind
+        assumed: So that they can see to it, they are told on the first working day on which it is overdue.
         answers: { return: Information returned, nothing-held: Nothing held, not-involved: Not involved }
+        reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
+        also carries: [MK-L-05]
+        asks:
+          what-is-known: { name: What does your agency know?, hint: "Write it here, attach files such as an individual management review, or do both.", takes: text, for: return }
+          chronology: { name: "What did your agency do, and when?", hint: One entry for each contact or event. Leave it out if the other answer says it all., takes: chronology, for: return }
         limits:
           - rule: MK-H-05
             says: Agency information is pulled together within 10 working days of the referral.
@@ -838,6 +872,7 @@ reviews:
             cites: Thresholds, Appendix 1
             level: refuse
             within: 15 working days
+            closed office days count: yes
             of: referral
             extension: none
         options:
@@ -870,6 +905,9 @@ reviews:
             says: On every rapid review the panel names the learning to act on at once and the good practice to share. Either may be none.
             cites: Thresholds, Local Case Review Panel
             level: refuse
+          children-safe: { name: How are the children kept safe now?, hint: The national Panel asks for this., takes: text }
+          national-review: { name: "Is a national review needed, and why?", hint: The national Panel asks for this., takes: text }
+          more-learning: { name: "What more could be learned, and who was expected and is missing?", hint: The national Panel asks for this., takes: text }
           improvements: { rule: MK-E-02, for: lcspr }
           recurrent-themes: { rule: MK-E-02, for: lcspr }
           agencies-together: { rule: MK-E-02, for: lcspr }
@@ -890,7 +928,7 @@ reviews:
         says: The scrutineer agrees with the panel's recommendation or challenges it. The case is not passed on while there is neither.
         cites: Handbook, Appendix 4
         level: refuse unless a reason is given
-        assumed: A challenge is no veto. It goes back to the panel, which answers it before day 15. Silence is prompted, and may be passed over for a reason.
+        assumed: A challenge is no veto. It goes back to whoever decided, the panel or the rung that settled a disagreement, which answers it before day 15. Silence is prompted, and may be passed over for a reason.
         outcomes:
           agrees: { name: Agrees, then: goes on }
           challenges: { name: Challenges, then: goes back }
@@ -914,6 +952,7 @@ reviews:
         level: refuse unless a reason is given
         assumed: A case whose learning is complete goes to the Review Group too. What the scrutineer has not answered may be passed on for a reason.
         tells: review-group
+        notice says: A rapid review has an outcome.
         limits:
           - rule: MK-H-13
             says: On day 15 the outcome goes to the Review Group, the log is copied and, in a child's case, the national Panel is told.
@@ -1019,6 +1058,7 @@ reviews:
         who: review-group
         after: [final-report]
         rule: MK-I-10
+        also carries: [MK-N-01]
         options: { signed-off: Signed off, no-actions: No actions are needed }
         if they disagree: not set
         asks:
@@ -1031,6 +1071,16 @@ reviews:
             cites: Thresholds, Appendix 1
             level: refuse
             assumed: Where no actions are needed, the reason for that stands in place of the plan.
+          smart:
+            name: "Does every action say exactly what is to be done, by whom, by when, and how you will know that it worked?"
+            takes: yes or no
+            personal: no
+            for: signed-off
+            must be: yes
+            rule: MK-N-08
+            says: An action plan is specific, measurable, achievable, relevant and time-bound.
+            cites: Handbook, Review terms of reference
+            level: refuse
       learning-bulletin: { duty: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
       learning:
         duty: Action plan handed to the Delivery Group
@@ -1038,7 +1088,34 @@ reviews:
         who: mk-together-team
         after: [action-plan, learning-bulletin]
         rule: MK-G-11
+        also carries: [MK-N-02]
         tells: delivery
+      progress-reported:
+        duty: Progress of the actions reported to the Assurance Group
+        event: the Delivery Group reported on the actions
+        who: delivery
+        after: [{ action-plan: signed-off }, learning]
+        rule: MK-N-04
+        says: The Delivery Group reports to the Assurance Group how far the actions are.
+        cites: Thresholds, Appendix 1
+        level: remind
+        also carries: [MK-N-05]
+        tells: assurance
+        set by case: The documents set no day for this.
+      practice-tested:
+        decision: How it is tested that practice has improved
+        event: the Assurance Group decided what is tested
+        who: assurance
+        after: [progress-reported]
+        rule: MK-I-12
+        says: The Assurance Group decides what is tested, and how, to see that practice has improved.
+        cites: Thresholds, Assurance Group
+        level: remind
+        options: { decided: Decided }
+        if they disagree: not set
+        set by case: The documents set no day for this.
+        asks:
+          what-is-tested: { name: "What is tested, and how?", takes: text, rule: MK-I-12 }
       partnership-considers:
         decision: The partnership considers the report
         event: the partnership considered the report
@@ -1059,6 +1136,7 @@ reviews:
         says: The national Panel has the final report of a child's review at least seven working days before it is published.
         cites: Handbook, Appendix 4
         level: refuse
+        also carries: [MK-P-02]
         tells: national-panel
       publication:
         duty: Report published
@@ -1066,7 +1144,7 @@ reviews:
         who: mk-together-team
         after: [partnership-considers, report-to-national-panel]
         rule: MK-G-17
-        limits: [{ rule: MK-H-15, not before: 7 working days, of: report-to-national-panel }]
+        limits: [{ rule: MK-H-15, not before: 7 working days, closed office days count: yes, of: report-to-national-panel }]
 
   adult-rapid-review:
     name: Rapid Review (adult)
@@ -1119,7 +1197,7 @@ reviews:
           cites: Thresholds, Appendix 2
           level: refuse
     steps:
-      referral-form: { duty: Referral form sent to the MK Together Team, who: mk-together-team, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
+      referral-form: { duty: Referral form sent to the MK Together Team, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
       begin:
         duty: Rapid review begun and the day 1 notices sent
         event: the rapid review began
@@ -1128,14 +1206,21 @@ reviews:
         says: The MK Together Team begins the rapid review and tells the panel.
         cites: Thresholds, Appendix 2
         level: remind
+        also carries: [MK-K-02, MK-K-03]
         tells: [lcrp, safeguarding-scrutineer, chair of review-group]
+        notice says: A rapid review has begun.
         limits: [{ rule: MK-H-03, by: day 1, of: referral }]
       agency-information:
         duty: Agency information returned
         event: the agencies' information was in
         who: each involved agency
         rule: MK-L-02
+        also carries: [MK-L-05]
         answers: { return: Information returned, nothing-held: Nothing held, not-involved: Not involved }
+        reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
+        asks:
+          what-is-known: { name: What does your agency know?, hint: "Write it here, attach files such as an individual management review, or do both.", takes: text, for: return }
+          chronology: { name: "What did your agency do, and when?", hint: One entry for each contact or event. Leave it out if the other answer says it all., takes: chronology, for: return }
         set by case: The documents set no day for agency information in an adult's case.
         day set by: mk-together-team
       facilitate: { duty: Rapid review facilitated with the panel, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }] }
@@ -1212,6 +1297,7 @@ reviews:
         after: [scrutineer, { recommendation: [sar, cle, learning-complete] }]
         rule: MK-G-10
         tells: review-group
+        notice says: A rapid review has an outcome.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
       log-copied: { duty: Rapid review log copied, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
       communications-and-legal: { duty: Communications and Legal told, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
@@ -1259,6 +1345,7 @@ reviews:
         who: review-group
         after: [final-report]
         rule: MK-I-10
+        also carries: [MK-N-01]
         options: { signed-off: Signed off, no-actions: No actions are needed }
         if they disagree: not set
         asks:
@@ -1267,6 +1354,7 @@ reviews:
             takes: text
             for: no-actions
             rule: MK-G-11
+          smart: { name: "Does every action say exactly what is to be done, by whom, by when, and how you will know that it worked?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
       learning-bulletin: { duty: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
       learning:
         duty: Action plan handed to the Delivery Group
@@ -1274,7 +1362,28 @@ reviews:
         who: mk-together-team
         after: [action-plan, learning-bulletin]
         rule: MK-G-11
+        also carries: [MK-N-02]
         tells: delivery
+      progress-reported:
+        duty: Progress of the actions reported to the Assurance Group
+        event: the Delivery Group reported on the actions
+        who: delivery
+        after: [{ action-plan: signed-off }, learning]
+        rule: MK-N-04
+        also carries: [MK-N-05]
+        tells: assurance
+        set by case: The documents set no day for this.
+      practice-tested:
+        decision: How it is tested that practice has improved
+        event: the Assurance Group decided what is tested
+        who: assurance
+        after: [progress-reported]
+        rule: MK-I-12
+        options: { decided: Decided }
+        if they disagree: not set
+        set by case: The documents set no day for this.
+        asks:
+          what-is-tested: { name: "What is tested, and how?", takes: text, rule: MK-I-12 }
       partnership-considers:
         decision: The partnership considers the report
         event: the partnership considered the report
@@ -1303,24 +1412,20 @@ reviews:
       domestic-homicide:
         name: Domestic homicide
         rule: MK-E-07
+        also carries: [MK-E-08]
         says: Somebody aged 16 or over died, and a relative, an intimate partner or a member of the same household caused it or seems to have, by violence, abuse or neglect.
         cites: Thresholds, Threshold
         level: inform
-        assumed: A former partner counts as a partner.
+        assumed: A former partner counts as a partner. What is included counts as abuse by one of those three, and a suicide whoever abused them.
         strength: must meet
         all of:
           - { fact: died }
           - { born: born, on: died-on, from age: 16, words: The person was 16 or over }
-          - { fact: violent-death }
-          - { fact: by-whom, is: [relative, partner, household] }
-      also-included:
-        name: Also included
-        rule: MK-E-08
-        says: Controlling or coercive behaviour, honour-based abuse, female genital mutilation, and the suicide of somebody known to have suffered domestic abuse are included.
-        cites: Thresholds, Threshold
-        level: inform
-        strength: must meet
-        any of: [{ fact: coercion }, { fact: honour-based }, { fact: suicide-after-abuse }]
+          - any of:
+              - all of:
+                  - any of: [{ fact: violent-death }, { fact: coercion }, { fact: honour-based }]
+                  - { fact: by-whom, is: [relative, partner, household] }
+              - { fact: suicide-after-abuse }
     referral:
       rule: MK-F-05
       says: Any partner or agency may refer a death that has not been notified yet, when it believes that there are important lessons for working together.
@@ -1350,20 +1455,27 @@ reviews:
           rule: MK-F-05
         lessons: { name: What lessons for working together may there be?, takes: text, when: { fact: dhr-route, is: referral }, rule: MK-F-05 }
     steps:
-      referral-form: { duty: Referral form sent to the MK Together Team, who: mk-together-team, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
+      referral-form: { duty: Referral form sent to the MK Together Team, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
       begin:
         duty: Rapid review begun and the day 1 notices sent
         event: the rapid review began
         who: mk-together-team
         rule: MK-G-05
+        also carries: [MK-K-02, MK-K-03]
         tells: [lcrp, safeguarding-scrutineer, chair of review-group, csp-chair]
+        notice says: A rapid review has begun.
         limits: [{ rule: MK-H-03, by: day 1, of: referral }]
       agency-information:
         duty: Agency information returned
         event: the agencies' information was in
         who: each involved agency
         rule: MK-L-02
+        also carries: [MK-L-05]
         answers: { return: Information returned, nothing-held: Nothing held, not-involved: Not involved }
+        reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
+        asks:
+          what-is-known: { name: What does your agency know?, hint: "Write it here, attach files such as an individual management review, or do both.", takes: text, for: return }
+          chronology: { name: "What did your agency do, and when?", hint: One entry for each contact or event. Leave it out if the other answer says it all., takes: chronology, for: return }
         set by case: The documents set no day for agency information in a domestic homicide.
         day set by: mk-together-team
       facilitate: { duty: Rapid review facilitated with the panel, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }] }
@@ -1431,6 +1543,7 @@ reviews:
         after: [scrutineer, { recommendation: [dhr, cle] }]
         rule: MK-G-10
         tells: review-group
+        notice says: A rapid review has an outcome.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
       log-copied: { duty: Rapid review log copied, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
       communications-and-legal: { duty: Communications and Legal told, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
@@ -1487,6 +1600,7 @@ reviews:
         who: review-group
         after: [final-report]
         rule: MK-I-10
+        also carries: [MK-N-01]
         options: { signed-off: Signed off, no-actions: No actions are needed }
         if they disagree: not set
         asks:
@@ -1495,6 +1609,8 @@ reviews:
             takes: text
             for: no-actions
             rule: MK-G-11
+          smart: { name: "Does every action say exactly what is to be done, by whom, by when, and how you will know that it worked?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
+          actions-with-dasp: { for: signed-off, rule: MK-N-06 }
       learning-bulletin: { duty: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
       learning:
         duty: Action plan handed to the Delivery Group
@@ -1502,7 +1618,39 @@ reviews:
         who: mk-together-team
         after: [action-plan, learning-bulletin]
         rule: MK-G-11
+        also carries: [MK-N-02]
         tells: delivery
+      progress-reported:
+        duty: Progress of the actions reported to the Assurance Group
+        event: the Delivery Group reported on the actions
+        who: delivery
+        after: [{ action-plan: signed-off }, learning]
+        rule: MK-N-04
+        also carries: [MK-N-05]
+        tells: assurance
+        set by case: The documents set no day for this.
+      dasp-reports:
+        duty: Progress of the domestic abuse board's actions reported to the Delivery Group
+        who: dasp-chair
+        when: { fact: actions-with-dasp, if not known: no }
+        after: [{ action-plan: signed-off }]
+        rule: MK-N-07
+        says: Where actions sit with the Domestic Abuse Strategic Partnership Board, it reports on them to the Delivery Group.
+        cites: Thresholds, Domestic Abuse Strategic Partnership Board
+        level: remind
+        tells: delivery
+        set by case: The documents set no day for this.
+      practice-tested:
+        decision: How it is tested that practice has improved
+        event: the Assurance Group decided what is tested
+        who: assurance
+        after: [progress-reported]
+        rule: MK-I-12
+        options: { decided: Decided }
+        if they disagree: not set
+        set by case: The documents set no day for this.
+        asks:
+          what-is-tested: { name: "What is tested, and how?", takes: text, rule: MK-I-12 }
       partnership-considers:
         decision: The partnership considers the report
         event: the partnership considered the report
@@ -1537,7 +1685,7 @@ reviews:
         any of: [{ fact: near-miss }, { fact: group-incident }, { fact: below-threshold }]
     referral:
       rule: MK-F-03
-      facts: [subject, incident-on, council-aware, died, abuse, near-miss, group-incident, below-threshold, threshold-disputed]
+      facts: [subject, incident-on, council-aware, died, seriously-harmed, abuse, place, normally-resident, near-miss, group-incident, below-threshold, threshold-disputed]
       reason: MK-F-10
       asks:
         reason: { name: Why are you referring this case?, takes: text, rule: MK-F-10 }
@@ -1579,6 +1727,16 @@ reviews:
         if they disagree: not set
         asks:
           feedback: { name: What do you answer whoever referred it?, takes: text, rule: MK-I-09 }
+      referrer-answered:
+        duty: Whoever referred it told whether the group takes it
+        who: chair of review-group
+        after: [suitability]
+        rule: MK-K-10
+        says: The chair of the Review Group tells whoever referred a case what they decided.
+        cites: Thresholds, Appendix 4
+        level: remind
+        tells: the agency that referred
+        set by case: The documents set no day for this.
       referral-to-members:
         duty: Referral sent to the members of the Review Group
         event: the members had the referral
@@ -1589,16 +1747,22 @@ reviews:
         cites: Thresholds, Appendix 4
         level: refuse
         tells: review-group
+        notice says: A case was referred for a learning exercise.
       agency-information:
         duty: Agency information returned
         event: the agencies' information was in
         who: each involved agency
         after: [{ suitability: accepted }]
         rule: MK-L-02
+        also carries: [MK-L-05]
         answers: { return: Information returned, nothing-held: Nothing held, not-involved: Not involved }
+        reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
+        asks:
+          what-is-known: { name: What does your agency know?, hint: "Write it here, attach files such as an individual management review, or do both.", takes: text, for: return }
+          chronology: { name: "What did your agency do, and when?", hint: One entry for each contact or event. Leave it out if the other answer says it all., takes: chronology, for: return }
         set by case: The documents set no day for agency information in an exercise.
         day set by: mk-together-team
-      desktop-exercise: { duty: Desktop exercise held, event: the desktop exercise was held, who: review-group, after: [referral-to-members, agency-information], rule: MK-G-12 }
+      desktop-exercise: { duty: Desktop exercise held, event: the desktop exercise was held, who: review-group, after: [referral-to-members], rule: MK-G-12 }
       learning:
         duty: Action plan handed to the Delivery Group
         event: the action plan went to the Delivery Group
@@ -1610,6 +1774,42 @@ reviews:
         level: remind
         answers: { plan: Handed over, no-plan: No plan was needed }
         tells: delivery
+      progress-reported:
+        duty: Progress of the actions reported to the Assurance Group
+        event: the Delivery Group reported on the actions
+        who: delivery
+        after: [{ learning: plan }]
+        rule: MK-N-04
+        also carries: [MK-N-05]
+        tells: assurance
+        set by case: The documents set no day for this.
+      practice-tested:
+        decision: How it is tested that practice has improved
+        event: the Assurance Group decided what is tested
+        who: assurance
+        after: [progress-reported]
+        rule: MK-I-12
+        options: { decided: Decided }
+        if they disagree: not set
+        set by case: The documents set no day for this.
+        asks:
+          what-is-tested: { name: "What is tested, and how?", takes: text, rule: MK-I-12 }
+
+  death-in-care:
+    name: Notice of a death in care
+    concept: notice of a death
+    rule: MK-E-04
+    for:
+      all of:
+        - { fact: died }
+        - any of:
+            - all of: [{ fact: subject, is: [child, both] }, { fact: looked-after }]
+            - all of: [{ fact: care-leaver }, { born: born, on: died-on, under age: 25, words: The person was not yet 25 }]
+    otherwise: If the death may be for a review, refer it as a rapid review.
+    tests: {}
+    referral:
+      rule: MK-E-04
+      facts: [subject, subject-name, born, died, died-on, looked-after, care-leaver, abuse, place, normally-resident, council-aware]
 
   single-agency-learning:
     name: Learning of a single agency
@@ -1622,7 +1822,7 @@ reviews:
     tests: {}
     referral:
       rule: MK-E-13
-      facts: [subject, subject-name, born, abuse, council-aware, died, died-on, looked-after, care-leaver]
+      facts: [subject, subject-name, born, abuse, council-aware, died, died-on, seriously-harmed, place, normally-resident, looked-after, care-leaver]
     steps:
       threshold-considered:
         duty: Whether a threshold is met
@@ -1630,6 +1830,28 @@ reviews:
         who: each involved agency
         rule: MK-E-13
         answers: { statutory-review: That of a statutory review is met, learning-exercise: That of a Collaborative Learning Exercise is met, not-met: Neither is met }
+        asks:
+          of-value:
+            name: Can the partnership learn from it?
+            hint: Good practice, joint work, or anything else worth sharing.
+            takes: yes or no
+            personal: no
+            for: not-met
+            rule: MK-F-13
+            says: Where no threshold is met, the agency considers whether the partnership can learn from it.
+            cites: Thresholds, Single agency learning
+            level: refuse
+        set by case: The documents set no day for this.
+      presented:
+        duty: Report presented to the Assurance Group
+        who: mk-together-team
+        after: [threshold-considered]
+        answers: { presented: It was presented, not-needed: "A threshold is met, or it is of no value to the partnership" }
+        rule: MK-F-14
+        says: A single agency's report that is of value to the partnership is presented to the Assurance Group.
+        cites: Thresholds, Single agency learning
+        level: remind
+        tells: assurance
         set by case: The documents set no day for this.
 
   child-death-review:
@@ -1669,6 +1891,7 @@ reviews:
     says: Agencies resolve a professional difference in their own senior management, then through their representative on the partnership. Only then do the Lead Safeguarding Partners decide, with the scrutineer.
     cites: Handbook, Escalation
     level: refuse
+    assumed: The MK Together Team records what senior management came to. No agency keeps the others from going on by saying nothing.
     tests: {}
     referral:
       rule: MK-J-05
@@ -1679,14 +1902,14 @@ reviews:
       senior-management:
         duty: Senior management tries to resolve it
         event: the agencies' senior management had tried
-        who: each involved agency
+        who: mk-together-team
         rule: MK-J-05
         answers: { resolved: Resolved, not-resolved: Not resolved }
       representative:
         duty: Representatives on the partnership seek a solution
         event: the representatives had tried
         who: mktsp
-        after: [senior-management]
+        after: [{ senior-management: not-resolved }]
         rule: MK-J-05
         answers: { resolved: Resolved, not-resolved: Not resolved }
       decision:
@@ -1701,8 +1924,58 @@ reviews:
           decided: { name: What was decided?, takes: text, rule: MK-J-05 }
           scrutineer-heard: { name: Did the scrutineer take part?, takes: yes or no, personal: no, must be: yes, rule: MK-J-05 }
 
+papers:
+  child-chronology: { name: Chronology of all agencies, review: child-rapid-review, rule: MK-L-01, says: The MK Together Team collects and collates the information for every review., cites: "Thresholds, Role of the MK Together Team", level: inform, drawn from: agency-information, entries of: chronology, in order of: day }
+  adult-chronology: { name: Chronology of all agencies, review: adult-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
+  death-chronology: { name: Chronology of all agencies, review: domestic-homicide-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
+  exercise-chronology: { name: Chronology of all agencies, review: learning-exercise, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
+
 # Rules that bind no single step, and those of parts that carry several.
 rules:
+  - rule: MK-K-01
+    says: The serious incident notification goes to Ofsted and to the MK Together Team.
+    cites: Thresholds, Appendix 1
+    level: remind
+  - rule: MK-K-02
+    says: The panel is told when a rapid review begins.
+    cites: Thresholds, Appendix 1
+    level: remind
+  - rule: MK-K-09
+    says: The Secretary of State for Education and Ofsted are told of the death of a looked-after child or a young care leaver.
+    cites: Thresholds, Threshold
+    level: remind
+  - rule: MK-L-05
+    says: Agencies are asked for information, for chronologies and for individual management reviews.
+    cites: Handbook, Review terms of reference
+    level: inform
+  - rule: MK-N-01
+    says: After a review the Review Group agrees an action plan, so that what was recommended is taken forward.
+    cites: Thresholds, Review Group
+    level: refuse
+  - rule: MK-N-02
+    says: The Delivery Group takes the plan over. It carries out what agencies do together, and sees to it that each agency does its own part.
+    cites: Thresholds, Delivery Group
+    level: refuse
+  - rule: MK-N-03
+    says: Members answer for the completion of their actions.
+    cites: Thresholds, Delivery Group
+    level: inform
+  - rule: MK-N-05
+    says: The Assurance Group is told when action plans are complete.
+    cites: Thresholds, Assurance Group
+    level: remind
+  - rule: MK-N-06
+    says: Actions after a domestic homicide review may sit with the Domestic Abuse Strategic Partnership Board where that is agreed.
+    cites: Thresholds, Domestic Abuse Strategic Partnership Board
+    level: warn
+  - rule: MK-P-02
+    says: The national Panel has a copy of a child's final report before it is published.
+    cites: Handbook, Appendix 4
+    level: refuse
+  - rule: MK-E-08
+    says: Controlling or coercive behaviour, honour-based abuse, female genital mutilation, and the suicide of somebody known to have suffered domestic abuse are included.
+    cites: Thresholds, Threshold
+    level: inform
   - rule: MK-C-07
     says: The vote of a member who is not in the room is not recorded.
     cites: Handbook, Health and Care Partnership terms of reference

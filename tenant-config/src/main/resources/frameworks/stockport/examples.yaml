@@ -69,6 +69,8 @@ examples:
       seats:
         learning-and-improvement-panel: [safeguarding-unit, social-care, police, education, health]
         safeguarding-board: [members x30]
+        audit-and-monitoring: [members x20]
+        quality-assurance: [members x20]
 
   who-is-appointed:
     name: Seats and posts are for people of their agency
@@ -112,6 +114,7 @@ examples:
 
   circulation:
     name: The panel's members are sent the details
+    rules: [ST-K-03]
     from: form-a
     when: { do: circulated }
     then: { tells: { circulated: [Learning and Improvement Panel] }, steps: { agency-reports-asked: not asked, agency-reports: not asked, panel-decision: open } }
@@ -149,7 +152,7 @@ examples:
 
   what-the-panel-answers:
     name: What the panel answers, and what it is only warned about
-    rules: [ST-B-03]
+    rules: [ST-B-03, ST-G-08, ST-L-03]
     from: panel-day
     rows:
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: review-chair }, then: { refused: [ST-B-03] } }
@@ -163,8 +166,8 @@ examples:
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: good-practice }, then: { marked: { note: [ST-O-03] } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: issues }, then: { marked: { note: [ST-G-08] } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: terms-of-reference }, then: { marked: { note: [ST-G-08] } } }
-      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: period-from }, then: { marked: { note: [ST-G-08] } } }
-      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: period-to }, then: { marked: { note: [ST-G-08] } } }
+      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: period-from }, then: { marked: { note: [ST-L-03] } } }
+      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: period-to }, then: { marked: { note: [ST-L-03] } } }
       - { when: { decide: panel-decision, option: no-review, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: [issues, terms-of-reference, period-from, period-to, first-meeting, second-meeting] }, then: { marked: { note: none } } }
 
   serious:
@@ -213,6 +216,16 @@ examples:
     rows:
       - { when: { endorse: national-panel-scrutiny, outcome: overturned }, then: { steps: { chair-decision: returned } } }
       - { when: { endorse: national-panel-scrutiny, outcome: accepted }, then: { steps: { chair-decision: met } } }
+
+  overturned-for-good:
+    name: What the national panel overturned is not decided again
+    rules: [ST-I-05]
+    from: decided-against
+    given: [{ endorse: national-panel-scrutiny, outcome: overturned }]
+    rows:
+      - { when: { decide: chair-decision, option: no-scr }, then: { refused: [ST-I-05] } }
+      - { when: { decide: chair-decision, option: other-form }, then: { refused: [ST-I-05] } }
+      - { when: { decide: chair-decision, option: scr }, then: { steps: { chair-decision: met, scr-commissioned: open } } }
 
   scr-order:
     name: A Serious Case Review goes through its stages in order
@@ -309,22 +322,42 @@ examples:
     then: { steps: { agency-checks: open, dates-circulated: open, chronologies: waits, findings: waits } }
 
   agency-checks:
-    name: Every agency is checked with before chronologies are written
+    name: Every agency is checked with, and one that was involved is asked for its chronology without being named
     rules: [ST-G-06]
     from: malr
     given: [{ involve: [housing, health-services] }, { do: dates-circulated }]
     rows:
-      - { when: { by: housing, do: chronologies, answer: chronology }, then: { refused: [ST-G-03] } }
+      - { name: Nobody waits for those who have not answered, when: { by: housing, do: chronologies, answer: chronology }, then: { steps: { agency-checks: open, chronologies: open } } }
       - { when: { by: housing, do: agency-checks, answer: not-involved }, then: { steps: { agency-checks: open } } }
+      - { when: { by: education-service, do: chronologies, answer: chronology }, then: { refused: [integrity] } }
       - { when: { by: education-service, do: agency-checks, answer: involved }, then: { steps: { agency-checks: open } } }
       - { when: { by: housing, do: agency-checks, agency: health-services }, then: { refused: [ST-G-06] } }
 
   every-agency-has-answered:
     name: The checks are complete once every agency of the list has answered, involved or not
-    rules: [ST-G-06]
+    rules: [ST-G-06, ST-L-01]
     from: malr
-    given: [{ do: dates-circulated }, { reach: chronologies }]
-    then: { steps: { agency-checks: met, chronologies: open } }
+    given:
+      - { by: safeguarding-children-unit, do: agency-checks, answer: not-involved }
+      - { by: childrens-social-care, do: agency-checks, answer: not-involved }
+      - { by: police-service, do: agency-checks, answer: not-involved }
+      - { by: education-service, do: agency-checks, answer: not-involved }
+      - { by: health-services, do: agency-checks, answer: not-involved }
+      - { by: youth-offending, do: agency-checks, answer: not-involved }
+      - { by: probation, do: agency-checks, answer: not-involved }
+      - { by: voluntary-sector, do: agency-checks, answer: not-involved }
+    rows:
+      - { when: { by: housing, do: agency-checks, answer: involved }, then: { steps: { agency-checks: met } } }
+      - { when: { by: housing, do: agency-checks, answer: not-involved }, then: { steps: { agency-checks: met } } }
+
+  involved-by-its-answer:
+    name: An agency that answered that it was involved owes a chronology, and one that was not owes none
+    rules: [ST-G-03]
+    from: malr
+    given: [{ do: dates-circulated }, { by: housing, do: agency-checks, answer: involved }, { by: probation, do: agency-checks, answer: not-involved }]
+    rows:
+      - { when: { by: housing, do: chronologies, answer: chronology }, then: { steps: { chronologies: met } } }
+      - { when: { by: probation, do: chronologies, answer: chronology }, then: { refused: [integrity] } }
 
   no-checks-before-the-panel:
     name: No agency is checked with before the panel has decided
@@ -367,7 +400,7 @@ examples:
       - { when: { do: action-plan-circulated }, then: { refused: [ST-N-01] } }
 
   chronologies-merged:
-    name: The chronologies are combined once they are in, before the discussion
+    name: The chronologies are combined before the discussion, also when an agency says nothing
     rules: [ST-G-07]
     from: malr
     given:
@@ -375,7 +408,7 @@ examples:
       - { do: dates-circulated }
       - { reach: chronologies }
     rows:
-      - { when: { do: chronologies-combined }, then: { refused: [ST-G-07] } }
+      - { when: { do: chronologies-combined }, then: { steps: { chronologies: open, chronologies-combined: met, discussion: open } } }
       - { when: { by: housing, do: chronologies, answer: chronology }, then: { steps: { chronologies-combined: open, discussion: waits } } }
       - { when: { by: housing, do: chronologies, answer: not-involved }, then: { steps: { chronologies-combined: open } } }
 
@@ -386,8 +419,8 @@ examples:
       - { do: dates-circulated }
       - { reach: chronologies }
       - { involve: [housing, police-service, health-services] }
-      - { by: housing, do: chronologies, answer: chronology, answers: { chronology: [{ happened-on: 2025-11-20, event: A repair was reported., recorded-in: The repairs log. }, { happened-on: 2025-09-01, event: A tenancy began. }] } }
-      - { by: police-service, do: chronologies, answer: chronology, answers: { chronology: [{ happened-on: 2025-10-05, event: A call came in. }, { happened-on: not known, event: A neighbour spoke to an officer. }] } }
+      - { by: housing, do: chronologies, answer: chronology, answers: { chronology: [{ day: 2025-11-20, event: A repair was reported., source: The repairs log. }, { day: 2025-09-01, event: A tenancy began. }] } }
+      - { by: police-service, do: chronologies, answer: chronology, answers: { chronology: [{ day: 2025-10-05, event: A call came in. }, { day: not known, event: A neighbour spoke to an officer. }] } }
       - { by: health-services, do: chronologies, answer: not-involved }
     then: { steps: { chronologies: met } }
 
@@ -416,7 +449,7 @@ examples:
 
   findings:
     name: The panel of the review agrees findings and recommendations, in a report or a summary
-    rules: [ST-G-09, ST-I-07]
+    rules: [ST-G-09, ST-I-07, ST-N-01, ST-N-04, ST-N-06]
     from: discussed
     rows:
       - { when: { do: findings, answer: review-report, answers: { panel-agreed: yes } }, then: { steps: { findings-reported: open, action-plan-circulated: open }, tells: { findings-reported: [Stockport Safeguarding Children Board], action-plan-circulated: [each agency concerned] } } }
@@ -455,3 +488,61 @@ examples:
     rules: [ST-M-01]
     from: form-a
     then: { sees: { referral-form: [learning-and-improvement-panel/police, head-of-safeguarding, board-administrator, board-chair, not housing, not education-service, not performance-manager] } }
+
+# Who is a child
+
+  not-for-adults:
+    name: An adult's case is refused and told where to go, and one of whom no date of birth is known is taken
+    rules: [ST-F-10, ST-G-01]
+    review: case-referral
+    facts: { born: 2008-03-02, incident-at: 2026-03-01 }
+    rows:
+      - { when: { at: 2026-03-05, by: police-service, refer: case-referral } }
+      - { facts: { born: not known }, when: { at: 2026-03-05, by: police-service, refer: case-referral } }
+      - { facts: { incident-at: 2026-03-02 }, when: { at: 2026-03-05, by: police-service, refer: case-referral }, then: { refused: [ST-G-01], says: Safeguarding Adults Board } }
+
+# What agencies are asked besides, and what becomes of a plan
+
+  not-known-by-the-agency:
+    name: An agency says what it does not know, and a question left open is noted
+    rules: [ST-L-07]
+    review: case-referral
+    rows:
+      - { when: { at: 2026-03-02, by: police-service, refer: case-referral, answers: { ofsted-told: not known, ethnic-group: not known, immigration-status: not known } }, then: { marked: { note: none } } }
+      - { when: { at: 2026-03-02, by: police-service, refer: case-referral, without: ofsted-told }, then: { marked: { note: [ST-L-07] } } }
+      - { when: { at: 2026-03-02, by: police-service, refer: case-referral, without: ethnic-group }, then: { marked: { note: [ST-L-07] } } }
+      - { when: { at: 2026-03-02, by: police-service, refer: case-referral, without: immigration-status }, then: { marked: { note: [ST-L-07] } } }
+
+  who-represents-the-agency:
+    name: An agency that was involved names who represents it
+    rules: [ST-L-04]
+    from: malr
+    rows:
+      - { when: { by: housing, do: agency-checks, answer: involved }, then: { marked: { note: none } } }
+      - { when: { by: housing, do: agency-checks, answer: involved, without: representative }, then: { marked: { note: [ST-L-04] } } }
+      - { when: { by: housing, do: agency-checks, answer: not-involved, without: representative }, then: { marked: { note: none } } }
+
+  plan-circulated:
+    name: The action plan is with the agencies
+    from: discussed
+    given: [{ involve: [housing, police-service] }, { do: findings, answer: case-summary }]
+    when: { do: action-plan-circulated }
+    then: { steps: { plan-monitored: open, board-told-of-progress: waits, learning-taken-forward: waits }, tells: { plan-monitored: [Quality Assurance and Performance Sub Group], board-told-of-progress: [Stockport Safeguarding Children Board] } }
+
+  plan-followed:
+    name: The sub groups follow the plan one after the other, up to the Board
+    rules: [ST-K-05, ST-N-02, ST-N-03]
+    from: plan-circulated
+    rows:
+      - { when: { by: quality-assurance/members, do: board-told-of-progress }, then: { refused: [ST-K-05] } }
+      - { when: { by: audit-and-monitoring/members, do: plan-monitored }, then: { steps: { board-told-of-progress: open } } }
+      - { when: { by: quality-assurance/members, do: plan-monitored }, then: { refused: [ST-N-02] } }
+
+  learning-taken-forward:
+    name: Each agency that was involved says what it did with the learning
+    rules: [ST-N-05]
+    from: plan-circulated
+    given: [{ do: findings-reported }]
+    rows:
+      - { when: { by: housing, do: learning-taken-forward }, then: { steps: { learning-taken-forward: open }, marked: { note: none } } }
+      - { when: { by: housing, do: learning-taken-forward, without: done-with-learning }, then: { marked: { note: [ST-N-05] } } }

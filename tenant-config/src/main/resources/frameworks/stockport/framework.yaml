@@ -3,9 +3,11 @@
 
 partnership: stockport
 name: Stockport Safeguarding Children Board
-version: 1
+version: 3
 in force from: 2014-04-15
-changes: First version, after the Learning and Improvement Panel policy of April 2014.
+changes: >-
+  Third version. An agency can write its chronology entry by entry or give it as a spreadsheet, with up to 5,000 entries. It names who
+  represents it, and says what it did with the learning. The sub groups follow an action plan, and the Board hears how far it is.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -139,6 +141,28 @@ bodies:
     quorum: not set
     decides by: not set
 
+  audit-and-monitoring:
+    name: Audit and Monitoring Sub Group
+    rule: ST-A-06
+    says: Sub groups of the Board take learning forward and follow action plans.
+    cites: Policy, Process for Multi-Agency Learning Review
+    level: refuse
+    assumed: The policy does not list the sub groups' members.
+    seats:
+      members: { name: Member of the sub group, places: 20 }
+    chair: not set
+    quorum: not set
+    decides by: not set
+
+  quality-assurance:
+    name: Quality Assurance and Performance Sub Group
+    rule: ST-A-06
+    seats:
+      members: { name: Member of the sub group, places: 20 }
+    chair: not set
+    quorum: not set
+    decides by: not set
+
 reviews:
   case-referral:
     name: Case referred to the panel
@@ -147,6 +171,8 @@ reviews:
     says: A case comes on Form A to the Head of Safeguarding, is circulated, goes to the panel, and then takes the way of a Serious Case Review or of a Multi-Agency Learning Review.
     cites: Policy, Learning and Improvement Panel
     level: refuse
+    for: { born: born, on: incident-at, under age: 18, words: The child was not yet 18, if not known: yes }
+    otherwise: This Board is for children. Refer an adult's case to the Safeguarding Adults Board.
     tests:
       serious-case-review:
         name: Criteria for a Serious Case Review
@@ -154,7 +180,8 @@ reviews:
         says: The statutory criteria for a Serious Case Review apply. The policy does not set them out, so the person who looks says whether they are likely to be met.
         cites: Policy, Referrals
         level: inform
-        strength: must meet
+        assumed: They have to be met for a Serious Case Review, and not for a case that is referred to the panel.
+        strength: have regard
         fact: scr-likely
       kinds-of-case:
         name: Kinds of case to consider
@@ -183,7 +210,7 @@ reviews:
       says: Any agency may refer a case to the Head of Safeguarding for the panel.
       cites: Policy, Process for Multi-Agency Learning Review
       level: refuse
-      facts: [also-known-as, born, incident-at, address, current-location, ofsted-told, sex, ethnic-group, immigration-status, scr-likely, case-kind]
+      facts: [also-known-as, born, incident-at, address, current-location, sex, scr-likely, case-kind]
       reason: ST-F-04
       asks:
         reason:
@@ -215,6 +242,13 @@ reviews:
           says: The form records accurate details of the child and the family.
           cites: Policy, Process for Multi-Agency Learning Review
           level: refuse
+        ofsted-told:
+          rule: ST-L-07
+          says: "Where the agency does not know whether Ofsted was told, the child's ethnic group or the immigration status, it says so."
+          cites: Policy, Referral form
+          level: warn
+        ethnic-group: { rule: ST-L-07 }
+        immigration-status: { rule: ST-L-07 }
         family:
           name: Who else is in the family or household?
           rule: ST-F-11
@@ -238,6 +272,7 @@ reviews:
         says: Panel members are sent the details before they meet.
         cites: Policy, Learning and Improvement Panel
         level: remind
+        also carries: [ST-K-03]
         tells: learning-and-improvement-panel
         set by case: Before the next panel date. The policy sets no number of days.
       agency-reports-asked:
@@ -323,8 +358,17 @@ reviews:
             cites: "Policy, Referral form, conclusion"
             level: warn
           terms-of-reference: { name: What should the terms of reference cover?, takes: text, for: malr, rule: ST-G-08 }
-          period-from: { name: Start of the period under review, takes: date, for: malr, rule: ST-G-08, personal: no }
-          period-to: { name: End of the period under review, takes: date, for: malr, rule: ST-G-08, personal: no }
+          period-from:
+            name: Start of the period under review
+            hint: Agencies' chronologies begin here.
+            takes: date
+            for: malr
+            personal: no
+            rule: ST-L-03
+            says: Chronologies cover the period under review.
+            cites: "Policy, Referral form, conclusion"
+            level: warn
+          period-to: { name: End of the period under review, takes: date, for: malr, rule: ST-L-03, personal: no }
           first-meeting: { name: First meeting, takes: date, for: malr, rule: ST-G-08, personal: no }
           second-meeting: { name: Second meeting, takes: date, or none: One meeting will do, for: malr, rule: ST-G-08, personal: no }
           method:
@@ -472,10 +516,11 @@ reviews:
         rule: ST-I-05
         says: The national panel scrutinises a decision not to hold a Serious Case Review and may overturn it.
         cites: Policy, Referrals
-        level: warn
+        level: refuse
+        assumed: What it overturned is not decided again. The Independent Chair then decides on a Serious Case Review.
         outcomes:
           accepted: { name: Decision left as it is, then: goes on }
-          overturned: { name: Decision overturned, then: goes back }
+          overturned: { name: Decision overturned, then: goes back, rules out: [no-scr, other-form] }
         silence means: waits
       method-endorsed:
         endorsement: Independent Chair endorses the method
@@ -507,6 +552,17 @@ reviews:
         cites: Policy, Process for Multi-Agency Learning Review
         level: refuse
         answers: { involved: Involved, not-involved: Not involved }
+        involves: involved
+        asks:
+          representative:
+            name: Who represents your agency at the review?
+            hint: They look through what your agency holds and come prepared to talk about the case.
+            takes: short text
+            for: involved
+            rule: ST-L-04
+            says: "Each agency that contributes names a representative, looks through what it holds and comes prepared."
+            cites: Policy, Multi-Agency Learning Review
+            level: warn
         set by case: The panel sets the day case by case.
         day set by: [learning-and-improvement-panel, board-administrator]
       dates-circulated:
@@ -531,7 +587,7 @@ reviews:
         duty: Chronologies returned
         event: the chronologies were in
         who: each involved agency
-        after: [agency-checks, dates-circulated]
+        after: [dates-circulated]
         rule: ST-G-03
         also carries: [ST-L-02]
         answers: { chronology: Chronology returned, not-involved: Not involved }
@@ -541,11 +597,8 @@ reviews:
             hint: One entry for each contact or event in the period under review.
             for: chronology
             rule: ST-L-02
-            up to: 60
-            repeats:
-              happened-on: { name: Date, takes: date }
-              event: { name: What happened, takes: text }
-              recorded-in: { name: Where it is recorded, takes: short text, may be left out: yes }
+            takes: chronology
+            columns: { day: Date, event: What happened, source: Where it is recorded }
         limits:
           - rule: ST-H-03
             says: The time for preparing a chronology comes from the dates that were circulated.
@@ -557,11 +610,12 @@ reviews:
         duty: Chronologies combined into one
         event: the chronologies were combined
         who: board-administrator
-        after: [chronologies]
+        after: [dates-circulated]
         rule: ST-G-07
         says: The agencies' chronologies are combined into one, which is the skeleton of the review.
         cites: Policy, Process for Multi-Agency Learning Review
         level: refuse
+        assumed: It does not wait for an agency that has not answered.
         set by case: The policy sets no day for combining them.
       discussion:
         duty: Open discussion held
@@ -620,8 +674,41 @@ reviews:
         says: The Performance and Development Manager circulates the action plan to all agencies it concerns.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
+        also carries: [ST-N-06]
         tells: [each agency concerned]
         set by case: The policy sets no day for circulating it.
+      plan-monitored:
+        duty: Progress of the action plan reported
+        who: audit-and-monitoring
+        after: [action-plan-circulated]
+        rule: ST-N-02
+        also carries: [ST-N-03]
+        says: The Audit and Monitoring Sub Group monitors how far agencies are with their actions.
+        cites: Policy, Process for Multi-Agency Learning Review
+        level: remind
+        tells: quality-assurance
+        set by case: The policy sets no day for this.
+      board-told-of-progress:
+        duty: Board told how far the action plan is
+        who: quality-assurance
+        after: [plan-monitored]
+        rule: ST-K-05
+        says: The Quality Assurance and Performance Sub Group tells the Board in its exception and highlight reports.
+        cites: Policy, Process for Multi-Agency Learning Review
+        level: remind
+        tells: safeguarding-board
+        set by case: The policy sets no day for this.
+      learning-taken-forward:
+        duty: Learning taken forward
+        who: each involved agency
+        after: [findings-reported]
+        rule: ST-N-05
+        says: Agencies take the learning forward in their own organisation and in their training.
+        cites: Policy, Process for Multi-Agency Learning Review
+        level: remind
+        asks:
+          done-with-learning: { name: What has your agency done with the learning?, takes: text, rule: ST-N-05 }
+        set by case: The policy sets no day for this.
 
 papers:
   referral-form:
@@ -640,9 +727,21 @@ papers:
     rule: ST-G-07
     drawn from: chronologies
     entries of: chronology
-    in order of: happened-on
+    in order of: day
 
 rules:
+  - rule: ST-K-03
+    says: The details of a referral are circulated to the panel.
+    cites: Policy, Learning and Improvement Panel
+    level: remind
+  - rule: ST-N-03
+    says: "Progress is reported to the Quality Assurance and Performance Sub Group, which tells the Board."
+    cites: Policy, Process for Multi-Agency Learning Review
+    level: remind
+  - rule: ST-N-06
+    says: Each agency is made aware of the recommendations and of what is expected of it.
+    cites: Policy, Process for Multi-Agency Learning Review
+    level: remind
   - rule: ST-B-02
     says: The Head of Safeguarding chairs the panel for every case in which no Serious Case Review looks likely.
     cites: Policy, Chair arrangements

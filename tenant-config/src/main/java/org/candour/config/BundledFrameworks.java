@@ -1,5 +1,6 @@
 package org.candour.config;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,7 +9,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleSuite;
 import org.candour.domain.framework.Framework;
@@ -18,9 +22,15 @@ import org.candour.domain.tenancy.PartnershipId;
  * The frameworks bundled with the product, by partnership. They are listed in {@code
  * frameworks/shipped.txt}, so adding one needs no code. An invalid one fails the build and throws
  * here.
+ *
+ * <p>A partnership's folder holds the current version as {@code framework.yaml} and {@code
+ * examples.yaml}. Each superseded version is kept byte for byte in {@code archive/N.zip}, under the
+ * same two names, to recognise a partnership that still uses it and to supply its examples.
  */
 public final class BundledFrameworks {
   private static final String FOLDER = "/frameworks/";
+  private static final String FRAMEWORK = "framework.yaml";
+  private static final String EXAMPLES = "examples.yaml";
 
   private BundledFrameworks() {}
 
@@ -44,7 +54,7 @@ public final class BundledFrameworks {
   /** Returns the newest version number of a bundled framework. */
   public static int newestVersion(PartnershipId partnership) {
     int version = 1;
-    while (exists(file(partnership, "framework", version + 1))) {
+    while (exists(archive(partnership, version))) {
       version++;
     }
     return version;
@@ -57,7 +67,11 @@ public final class BundledFrameworks {
 
   /** Returns the text of one version. Published versions never change. */
   public static byte[] text(PartnershipId partnership, int version) {
-    return bytes(file(partnership, "framework", version));
+    return read(partnership, version, FRAMEWORK)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "No bundled framework " + partnership.value() + " has a version " + version));
   }
 
   /** Parses the newest version. */
@@ -94,16 +108,11 @@ public final class BundledFrameworks {
     return reading.examples().and(others.examples());
   }
 
-  /**
-   * Returns the text of a version's {@code examples.yaml}, falling back to earlier versions; an
-   * empty string if there is none.
-   */
+  /** Returns the text of a version's {@code examples.yaml}, or an empty string if there is none. */
   public static String examplesText(PartnershipId partnership, int version) {
-    String beside = file(partnership, "examples", version);
-    if (exists(beside)) {
-      return new String(bytes(beside), StandardCharsets.UTF_8);
-    }
-    return version > 1 ? examplesText(partnership, version - 1) : "";
+    return read(partnership, version, EXAMPLES)
+        .map(text -> new String(text, StandardCharsets.UTF_8))
+        .orElse("");
   }
 
   /** Returns all bundled frameworks, in listed order. */
@@ -113,12 +122,33 @@ public final class BundledFrameworks {
     return Collections.unmodifiableMap(all);
   }
 
-  /**
-   * Returns the resource name. Version 1 has no suffix: {@code framework.yaml}, {@code
-   * framework-2.yaml}.
-   */
-  private static String file(PartnershipId partnership, String what, int version) {
-    return partnership.value() + "/" + what + (version == 1 ? "" : "-" + version) + ".yaml";
+  /** Reads one file of a version: from its archive if it is superseded, else from the folder. */
+  private static Optional<byte[]> read(PartnershipId partnership, int version, String file) {
+    String archive = archive(partnership, version);
+    if (exists(archive)) {
+      return unzip(bytes(archive), file);
+    }
+    String current = partnership.value() + "/" + file;
+    return version == newestVersion(partnership) && exists(current)
+        ? Optional.of(bytes(current))
+        : Optional.empty();
+  }
+
+  private static String archive(PartnershipId partnership, int version) {
+    return partnership.value() + "/archive/" + version + ".zip";
+  }
+
+  private static Optional<byte[]> unzip(byte[] archive, String file) {
+    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        if (entry.getName().equals(file)) {
+          return Optional.of(zip.readAllBytes());
+        }
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static boolean exists(String name) {

@@ -1,6 +1,7 @@
 package org.candour.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,6 +61,27 @@ class BundledFrameworkContentTest {
   void has_the_hash_of_every_version_pinned(PartnershipId partnership) throws IOException {
     assertThat(published().filter(line -> line.startsWith(partnership.value() + " ")))
         .hasSize(BundledFrameworks.newestVersion(partnership));
+  }
+
+  /** An update is merged against the examples of the version that the partnership started from. */
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void has_examples_in_every_version(PartnershipId partnership) {
+    for (int version = 1; version <= BundledFrameworks.newestVersion(partnership); version++) {
+      assertThat(BundledFrameworks.examplesText(partnership, version))
+          .as("examples of version %d", version)
+          .contains("\nexamples:");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void has_no_text_for_an_unknown_version(PartnershipId partnership) {
+    int next = BundledFrameworks.newestVersion(partnership) + 1;
+
+    assertThatIllegalArgumentException().isThrownBy(() -> BundledFrameworks.text(partnership, 0));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> BundledFrameworks.text(partnership, next));
   }
 
   static Stream<String> published() throws IOException {
