@@ -125,7 +125,7 @@ class OpenApiTest {
     Set<String> all = new TreeSet<>();
     for (Class<?> type : new ApiApplication().getClasses()) {
       if (type.isAnnotationPresent(Path.class)) {
-        Arrays.stream(type.getDeclaredMethods())
+        Arrays.stream(type.getMethods())
             .forEach(m -> verb(m).forEach(v -> all.add(v + " " + path(type, m) + " " + query(m))));
       }
     }

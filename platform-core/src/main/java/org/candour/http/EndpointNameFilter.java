@@ -31,9 +31,10 @@ public class EndpointNameFilter implements ContainerRequestFilter {
   @Override
   public void filter(ContainerRequestContext request) {
     Method method = resource == null ? null : resource.getResourceMethod();
-    if (method != null && sent != null) {
-      sent.setAttribute(
-          ATTRIBUTE, method.getDeclaringClass().getSimpleName() + "." + method.getName());
+    // Not the declaring class: several resources can inherit one method.
+    Class<?> type = resource == null ? null : resource.getResourceClass();
+    if (method != null && type != null && sent != null) {
+      sent.setAttribute(ATTRIBUTE, type.getSimpleName() + "." + method.getName());
     }
   }
 }

@@ -114,6 +114,6 @@ class MultipartReaderTest {
   void require_a_boundary() {
     assertThrows(IOException.class, () -> new MultipartReader(InputStream.nullInputStream(), ""));
     assertTrue(
-        FileDownloadResponse.disposition("Zoë*.pdf").endsWith("filename*=UTF-8''Zo%C3%AB%2A.pdf"));
+        DownloadResponses.disposition("Zoë*.pdf").endsWith("filename*=UTF-8''Zo%C3%AB%2A.pdf"));
   }
 }

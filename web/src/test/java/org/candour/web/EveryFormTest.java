@@ -46,7 +46,7 @@ class EveryFormTest {
             .filter(c -> c.isAnnotationPresent(Path.class))
             .flatMap(
                 c ->
-                    Arrays.stream(c.getDeclaredMethods())
+                    Arrays.stream(c.getMethods())
                         .filter(m -> m.isAnnotationPresent(of))
                         .map(m -> url(c, m)))
             .sorted();

@@ -1,9 +1,7 @@
 package org.candour.api.files;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -17,7 +15,6 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
-import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.domain.journal.ReviewStepKey;
@@ -28,24 +25,20 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/cases/{reference}/files")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class CaseFilesResource {
-  @Inject ApiCallerResolver callers;
-  @Inject AttachmentRequestHandler desk;
+public class CaseFilesResource extends AbstractFilesResource {
+  @PathParam("reference")
+  String reference = "";
 
-  /** Lists the files visible to the caller, newest first. */
-  @GET
-  public AttachmentListResponse list(
-      @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
-    return desk.list(callers.tenantUser(partnership), new AttachmentTarget.InCase(reference));
+  @Override
+  AttachmentTarget target() {
+    return new AttachmentTarget.InCase(reference);
   }
 
   /** Attaches the request body as a file to the case or one of its steps. */
   @POST
   @Consumes(MediaType.APPLICATION_OCTET_STREAM)
-  @MaxBodySize(AttachmentRequestHandler.MAX_BODY_BYTES)
+  @MaxBodySize(MAX_BODY_BYTES)
   public Response attach(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
       @QueryParam("name") @Nullable String name,
       @QueryParam("review") @Nullable String review,
       @QueryParam("step") @Nullable String step,
@@ -56,16 +49,11 @@ public class CaseFilesResource {
       @Context UriInfo here)
       throws IOException {
     AttachmentTarget where =
-        new AttachmentTarget.InCase(reference, of(review, step), Optional.ofNullable(agency));
-    return desk.attach(
-        callers.tenantUser(partnership),
-        where,
-        AttachmentRequestHandler.parseUpload(name, content, replaces, headers),
-        headers,
-        here);
+        new AttachmentTarget.InCase(reference, stepKey(review, step), Optional.ofNullable(agency));
+    return upload(where, name, replaces, content, headers, here);
   }
 
-  private static Optional<ReviewStepKey> of(@Nullable String review, @Nullable String step) {
+  private static Optional<ReviewStepKey> stepKey(@Nullable String review, @Nullable String step) {
     if (review == null && step == null) {
       return Optional.empty();
     }
@@ -75,17 +63,5 @@ public class CaseFilesResource {
           "A file belongs to a step of a review: send both, or neither for the case as a whole.");
     }
     return Optional.of(new ReviewStepKey(review, step));
-  }
-
-  /** Downloads a file. */
-  @GET
-  @Path("{file}")
-  @Produces(MediaType.WILDCARD)
-  public Response download(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @PathParam("file") String file) {
-    return desk.download(
-        callers.tenantUser(partnership), new AttachmentTarget.InCase(reference), file);
   }
 }

@@ -1,9 +1,7 @@
 package org.candour.api.files;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -16,7 +14,6 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
-import org.candour.api.filter.ApiCallerResolver;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.http.MaxBodySize;
 import org.jspecify.annotations.Nullable;
@@ -25,52 +22,29 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/files")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class MeetingFilesResource {
-  @Inject ApiCallerResolver callers;
-  @Inject AttachmentRequestHandler desk;
+public class MeetingFilesResource extends AbstractFilesResource {
+  @PathParam("body")
+  String body = "";
 
-  /** Lists the files, newest first. */
-  @GET
-  public AttachmentListResponse list(
-      @PathParam("partnership") String partnership,
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting) {
-    return desk.list(
-        callers.tenantUser(partnership), new AttachmentTarget.AtMeeting(body, meeting));
+  @PathParam("meeting")
+  String meeting = "";
+
+  @Override
+  AttachmentTarget target() {
+    return new AttachmentTarget.AtMeeting(body, meeting);
   }
 
   /** Attaches the request body as a file. */
   @POST
   @Consumes(MediaType.APPLICATION_OCTET_STREAM)
-  @MaxBodySize(AttachmentRequestHandler.MAX_BODY_BYTES)
+  @MaxBodySize(MAX_BODY_BYTES)
   public Response attach(
-      @PathParam("partnership") String partnership,
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
       @QueryParam("name") @Nullable String name,
       @QueryParam("replaces") @Nullable String replaces,
       InputStream content,
       @Context HttpHeaders headers,
       @Context UriInfo here)
       throws IOException {
-    return desk.attach(
-        callers.tenantUser(partnership),
-        new AttachmentTarget.AtMeeting(body, meeting),
-        AttachmentRequestHandler.parseUpload(name, content, replaces, headers),
-        headers,
-        here);
-  }
-
-  /** Downloads a file. */
-  @GET
-  @Path("{file}")
-  @Produces(MediaType.WILDCARD)
-  public Response download(
-      @PathParam("partnership") String partnership,
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
-      @PathParam("file") String file) {
-    return desk.download(
-        callers.tenantUser(partnership), new AttachmentTarget.AtMeeting(body, meeting), file);
+    return upload(target(), name, replaces, content, headers, here);
   }
 }

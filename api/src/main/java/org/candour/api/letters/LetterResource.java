@@ -12,8 +12,8 @@ import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
 import org.candour.application.letters.LetterKind;
+import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.http.LetterDownloadResponse;
 
 /** REST endpoint that generates a draft letter about a review as a Word document. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/letters/{letter}")
@@ -39,7 +39,7 @@ public class LetterResource {
                 casework
                     .letters()
                     .write(callers.tenantUser(partnership), reference, review, kind, agency))
-        .map(LetterDownloadResponse::of)
+        .map(DownloadResponses::word)
         .orElseThrow(ProblemException::notFound);
   }
 }

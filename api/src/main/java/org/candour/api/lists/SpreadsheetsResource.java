@@ -23,9 +23,9 @@ import org.candour.application.actions.ActionSearchCriteria;
 import org.candour.application.command.TenantUser;
 import org.candour.application.comparison.ScrutinyStatisticsService;
 import org.candour.application.request.ListRows;
+import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.http.WorkbookDownload;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint that exports whole lists as spreadsheets, without paging. */
@@ -45,7 +45,7 @@ public class SpreadsheetsResource {
   @Path("cases")
   @RateLimited(RateLimit.EXPORT)
   public Response cases(@QueryParam("text") @DefaultValue("") String text) {
-    return WorkbookDownload.of(casework.lists().casesFile(tenantUser(), text, List.of()));
+    return DownloadResponses.workbook(casework.lists().casesFile(tenantUser(), text, List.of()));
   }
 
   /** Exports deadlines, soonest first. */
@@ -59,7 +59,7 @@ public class SpreadsheetsResource {
         new ListRows.WorkFilter(
             QueryParams.flag("mine", mineParam),
             parseEnum("due", due, ListRows.WorkFilter.Due.class));
-    return WorkbookDownload.of(casework.lists().dueFile(tenantUser(), wanted));
+    return DownloadResponses.workbook(casework.lists().dueFile(tenantUser(), wanted));
   }
 
   /** Exports the actions arising from reviews. */
@@ -77,7 +77,7 @@ public class SpreadsheetsResource {
             type,
             parseEnum("which", which, ActionSearchCriteria.ProgressFilter.class),
             text);
-    return WorkbookDownload.of(casework.actions().file(tenantUser(), wanted));
+    return DownloadResponses.workbook(casework.actions().file(tenantUser(), wanted));
   }
 
   /**
@@ -92,7 +92,7 @@ public class SpreadsheetsResource {
     return scrutiny
         .spreadsheet(
             tenantUser(), ReportingPeriodParser.of(from, to, clock.instant()), Optional.empty())
-        .map(WorkbookDownload::of)
+        .map(DownloadResponses::workbook)
         .orElseThrow(ProblemException::notFound);
   }
 

@@ -25,9 +25,9 @@ import org.candour.application.command.MinutesCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.minutes.MinutesPaper;
 import org.candour.application.minutes.MinutesView;
+import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
-import org.candour.http.PaperDownload;
 
 /** REST endpoint for meeting minutes. */
 @Path("partnerships/{partnership}")
@@ -44,7 +44,6 @@ public class MinutesResource {
 
   @Inject ApiCallerResolver callers;
   @Inject Casework casework;
-  @Inject PaperDownload papers;
 
   @PathParam("partnership")
   String partnership = "";
@@ -100,7 +99,7 @@ public class MinutesResource {
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
       @PathParam("version") int version) {
-    return papers.pdf(MinutesPaper.of(view(body, meeting, Optional.of(version))));
+    return DownloadResponses.pdf(MinutesPaper.of(view(body, meeting, Optional.of(version))));
   }
 
   /** Returns a version as a Word document. */
@@ -112,7 +111,7 @@ public class MinutesResource {
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
       @PathParam("version") int version) {
-    return papers.word(MinutesPaper.of(view(body, meeting, Optional.of(version))));
+    return DownloadResponses.word(MinutesPaper.of(view(body, meeting, Optional.of(version))));
   }
 
   private MinutesView view(String body, String meeting, Optional<Integer> version) {

@@ -60,7 +60,7 @@ public class RetentionResource {
     return view(new RetainedRecordId.Case(reference));
   }
 
-  /** Places or lifts a hold on a meeting, or erases it. */
+  /** Places or lifts a hold on a case, or erases it. */
   @POST
   @Path(CASE + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)

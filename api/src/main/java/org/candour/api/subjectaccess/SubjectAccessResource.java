@@ -29,7 +29,7 @@ import org.candour.application.subjectaccess.NameRedactor;
 import org.candour.application.subjectaccess.PersonQuery;
 import org.candour.application.subjectaccess.RecordId;
 import org.candour.application.subjectaccess.Selection;
-import org.candour.http.BundleResponse;
+import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 
@@ -114,7 +114,7 @@ public class SubjectAccessResource {
     return casework
         .subjectAccess()
         .bundle(who, selection, redact, attachments)
-        .map(BundleResponse::of)
+        .map(DownloadResponses::bundle)
         .orElseThrow(ProblemException::notFound);
   }
 

@@ -46,8 +46,7 @@ record DiscoveredRoutes(List<Route> all) {
     return new DiscoveredRoutes(
         application.getClasses().stream()
             .filter(type -> type.isAnnotationPresent(Path.class))
-            .flatMap(
-                type -> Arrays.stream(type.getDeclaredMethods()).flatMap(m -> of(type, m, below)))
+            .flatMap(type -> Arrays.stream(type.getMethods()).flatMap(m -> of(type, m, below)))
             .toList());
   }
 

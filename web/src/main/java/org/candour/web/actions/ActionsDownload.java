@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.Casework;
-import org.candour.http.WorkbookDownload;
+import org.candour.http.DownloadResponses;
 import org.candour.web.common.PageCallerResolver;
 
 /**
@@ -32,7 +32,7 @@ public class ActionsDownload {
       @QueryParam("which") @DefaultValue("") String which,
       @QueryParam("text") @DefaultValue("") String text,
       @Context SecurityContext security) {
-    return WorkbookDownload.of(
+    return DownloadResponses.workbook(
         casework
             .actions()
             .file(

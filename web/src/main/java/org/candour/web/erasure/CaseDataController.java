@@ -1,60 +1,21 @@
 package org.candour.web.erasure;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
-import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.erasure.ErasureScope;
-import org.candour.http.MaxBodySize;
-import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.FormData;
-import org.jspecify.annotations.Nullable;
 
 /** Erases stored data of a case. For the business unit only. */
 @Path("p/{partnership}/cases/{reference}/erasure")
 @Controller
 @RequestScoped
-public class CaseDataController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
+public class CaseDataController extends AbstractStoredDataController {
   @PathParam("reference")
   String reference = "";
 
-  @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return form(security).show(done);
-  }
-
-  @POST
-  @HasPreview
-  @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response submit(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
-    return form(security).submit(new FormData(fields));
-  }
-
-  private StoredDataForm form(SecurityContext security) {
-    return new StoredDataForm(
-        casework.erasure(),
-        pages,
-        callers.requireCaller(partnership, security),
-        new ErasureScope.Case(reference));
+  @Override
+  ErasureScope scope() {
+    return new ErasureScope.Case(reference);
   }
 }

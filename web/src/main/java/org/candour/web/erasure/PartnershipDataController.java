@@ -1,26 +1,9 @@
 package org.candour.web.erasure;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
-import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.erasure.ErasureScope;
-import org.candour.http.MaxBodySize;
-import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.FormData;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Erases stored data of the partnership outside its cases and meetings. For the business unit only.
@@ -28,32 +11,9 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/retention/erasure")
 @Controller
 @RequestScoped
-public class PartnershipDataController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return form(security).show(done);
-  }
-
-  @POST
-  @HasPreview
-  @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response submit(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
-    return form(security).submit(new FormData(fields));
-  }
-
-  private StoredDataForm form(SecurityContext security) {
-    return new StoredDataForm(
-        casework.erasure(),
-        pages,
-        callers.requireCaller(partnership, security),
-        new ErasureScope.Partnership());
+public class PartnershipDataController extends AbstractStoredDataController {
+  @Override
+  ErasureScope scope() {
+    return new ErasureScope.Partnership();
   }
 }

@@ -1,32 +1,25 @@
 package org.candour.web.files;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
-import org.candour.application.files.FilesView;
-import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the files of a case. */
 @Path("p/{partnership}/cases/{reference}/files")
 @Controller
 @RequestScoped
-public class CaseFilesController {
-  @Inject AttachmentService attachments;
-  @Inject PageResponses pages;
+public class CaseFilesController extends AbstractFilesController {
+  @PathParam("reference")
+  String reference = "";
 
   /**
    * Shows the files. {@code to} preselects what the next upload belongs to, and {@code replaces}
@@ -34,25 +27,10 @@ public class CaseFilesController {
    */
   @GET
   public Response show(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
       @QueryParam("to") @DefaultValue("") String to,
       @QueryParam("replaces") @DefaultValue("") String replaces,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    FilesView view =
-        attachments
-            .list(
-                PageCallerResolver.tenantUser(partnership, security),
-                new AttachmentTarget.InCase(reference))
-            .orElseThrow(NotFoundException::new);
-    if (view.inCase().filter(caseView -> !caseView.toDeclare().isEmpty()).isPresent()) {
-      return PageResponses.redirectTo(FilesPageLayout.of(view).parentUrl() + "/declare");
-    }
-    FilesPageLayout frame = FilesPageLayout.of(view);
-    return pages.show(
-        "files/files.vm",
-        frame.page().withBanner(FlashMessage.textFor(done)),
-        FilesPage.of(view, frame, to).replacing(replaces));
+    return filesPage(new AttachmentTarget.InCase(reference), to, replaces, done, security);
   }
 }

@@ -13,8 +13,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.Casework;
 import org.candour.application.letters.LetterKind;
+import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.http.LetterDownloadResponse;
 import org.candour.web.common.PageCallerResolver;
 
 /** Downloads a letter as a Word document. It renders no page, so it is not an MVC controller. */
@@ -44,7 +44,7 @@ public class LetterDownload {
                         review,
                         kind,
                         agency))
-        .map(LetterDownloadResponse::of)
+        .map(DownloadResponses::word)
         .orElseThrow(NotFoundException::new);
   }
 }

@@ -14,9 +14,9 @@ import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.request.ListRows;
 import org.candour.application.store.PageOfCases;
+import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.http.WorkbookDownload;
 import org.candour.web.common.PageCallerResolver;
 
 /**
@@ -45,7 +45,7 @@ public class ListDownloads {
       @QueryParam("text") @DefaultValue("") String text,
       @QueryParam("case") List<String> found,
       @Context SecurityContext security) {
-    return WorkbookDownload.of(
+    return DownloadResponses.workbook(
         casework
             .lists()
             .casesFile(
@@ -62,7 +62,7 @@ public class ListDownloads {
       @QueryParam("whose") @DefaultValue("mine") String whose,
       @QueryParam("due") @DefaultValue("all") String due,
       @Context SecurityContext security) {
-    return WorkbookDownload.of(
+    return DownloadResponses.workbook(
         casework
             .lists()
             .dueFile(

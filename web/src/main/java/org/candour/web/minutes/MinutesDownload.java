@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.minutes.MinutesPaper;
 import org.candour.document.pdf.GeneratedPaper;
+import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.http.PaperDownload;
 import org.candour.web.common.PageCallerResolver;
 
 /** Downloads minutes as PDF or Word. It renders no page, so it is not an MVC controller. */
@@ -24,7 +24,6 @@ import org.candour.web.common.PageCallerResolver;
 @RequestScoped
 public class MinutesDownload {
   @Inject Casework casework;
-  @Inject PaperDownload papers;
 
   @PathParam("partnership")
   String partnership = "";
@@ -52,6 +51,6 @@ public class MinutesDownload {
                 Optional.of(version))
             .map(MinutesPaper::of)
             .orElseThrow(NotFoundException::new);
-    return form.equals("pdf") ? papers.pdf(paper) : papers.word(paper);
+    return form.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper);
   }
 }

@@ -1,38 +1,29 @@
 package org.candour.web.minutes;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
-import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
-import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
-import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.Outcome;
 import org.candour.application.erasure.ErasureScope;
 import org.candour.application.minutes.MinutesPaper;
 import org.candour.application.minutes.MinutesPart;
 import org.candour.application.minutes.MinutesView;
+import org.candour.application.request.Caller;
 import org.candour.domain.time.LondonTime;
-import org.candour.http.MaxBodySize;
-import org.candour.web.common.FlashMessage;
-import org.candour.web.common.HasPreview;
+import org.candour.web.common.Page;
 import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.erasure.AbstractErasureController;
 import org.candour.web.erasure.ErasureForm;
 import org.candour.web.erasure.ErasureForm.Answer;
-import org.candour.web.erasure.ErasureForm.NextPage;
 import org.candour.web.erasure.ErasureForm.Subject;
-import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
 
 /**
  * Erases notes from minutes that have been sent. Text generated from the journal is erased at its
@@ -41,13 +32,7 @@ import org.candour.web.form.OutcomePage;
 @Path("p/{partnership}/meetings/{body}/{meeting}/minutes/versions/{version: [0-9]{1,6}}/erase")
 @Controller
 @RequestScoped
-public class MinutesErasureController {
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
+public class MinutesErasureController extends AbstractErasureController<MinutesView> {
   @PathParam("body")
   String body = "";
 
@@ -57,37 +42,8 @@ public class MinutesErasureController {
   @PathParam("version")
   int version;
 
-  @GET
-  public Response form(@Context SecurityContext security) {
-    MinutesView view = open(security);
-    return show(NextPage.first(), view, form(view, FormData.empty()));
-  }
-
-  @POST
-  @HasPreview
-  @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    MinutesView view = open(security);
-    FormData formData = new FormData(sent);
-    ErasureForm form = form(view, formData);
-    Optional<NextPage> next = form.next();
-    if (next.isPresent()) {
-      return show(next.get(), view, form);
-    }
-    return OutcomePage.of(
-        casework
-            .meetings()
-            .execute(
-                view.caller().who(),
-                body,
-                meeting,
-                form.command(),
-                CommandOptionFields.options(formData)),
-        done -> PageResponses.redirectTo(MinutesPage.address(view), FlashMessage.ERASED),
-        (status, reasons) -> show(NextPage.refused(status, reasons), view, form(view, formData)));
-  }
-
-  private MinutesView open(SecurityContext security) {
+  @Override
+  protected MinutesView open(SecurityContext security) {
     return casework
         .minutes()
         .view(
@@ -99,21 +55,34 @@ public class MinutesErasureController {
         .orElseThrow(NotFoundException::new);
   }
 
-  private Response show(NextPage next, MinutesView view, ErasureForm form) {
-    return pages.show(
-        next.status(),
-        next.template(),
-        MinutesPage.layout(view, "Erase notes").failing(!next.wrong().isEmpty()),
-        form.page(
-            next,
-            command ->
-                casework
-                    .erasure()
-                    .preview(
-                        view.caller().who(), new ErasureScope.Meeting(body, meeting), command)));
+  @Override
+  protected Caller caller(MinutesView view) {
+    return view.caller();
   }
 
-  private static ErasureForm form(MinutesView view, FormData formData) {
+  @Override
+  protected ErasureScope scope() {
+    return new ErasureScope.Meeting(body, meeting);
+  }
+
+  @Override
+  protected Page layout(MinutesView view) {
+    return MinutesPage.layout(view, "Erase notes");
+  }
+
+  @Override
+  protected Outcome<?> erase(
+      MinutesView view, ErasureCommand.Erase command, CommandOptions options) {
+    return casework.meetings().execute(view.caller().who(), body, meeting, command, options);
+  }
+
+  @Override
+  protected String returnUrl(MinutesView view, ErasureForm form) {
+    return MinutesPage.address(view);
+  }
+
+  @Override
+  protected ErasureForm buildForm(MinutesView view, FormData formData) {
     MinutesView.Sending sent = view.sent().orElseThrow(NotFoundException::new);
     String address = MinutesPage.version(MinutesPage.address(view), view.version());
     return new ErasureForm(

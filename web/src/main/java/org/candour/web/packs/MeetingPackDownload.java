@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.packs.PackService;
 import org.candour.application.packs.PackTarget;
-import org.candour.http.PackDownloadResponse;
+import org.candour.http.DownloadResponses;
 import org.candour.web.common.PageCallerResolver;
 
 /** Downloads a meeting's pack as a PDF. It renders no page, so it is not an MVC controller. */
@@ -32,7 +32,7 @@ public class MeetingPackDownload {
             PageCallerResolver.tenantUser(partnership, security),
             new PackTarget.OfMeeting(body, meeting),
             number)
-        .map(PackDownloadResponse::of)
+        .map(DownloadResponses::pack)
         .orElseThrow(NotFoundException::new);
   }
 }

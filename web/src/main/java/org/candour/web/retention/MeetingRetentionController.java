@@ -1,63 +1,24 @@
 package org.candour.web.retention;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
-import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.retention.RetainedRecordId;
-import org.candour.http.MaxBodySize;
-import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
-import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.FormData;
-import org.jspecify.annotations.Nullable;
 
 /** The retention page of a meeting. Responds with 404 to users outside the business unit. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/retention")
 @Controller
 @RequestScoped
-public class MeetingRetentionController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
+public class MeetingRetentionController extends AbstractRetentionController {
   @PathParam("body")
   String body = "";
 
   @PathParam("meeting")
   String meeting = "";
 
-  @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return handler(security).show(done);
-  }
-
-  @POST
-  @HasPreview
-  @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    return handler(security).send(new FormData(sent));
-  }
-
-  private RetentionPageHandler handler(SecurityContext security) {
-    return new RetentionPageHandler(
-        casework,
-        pages,
-        callers.requireCaller(partnership, security),
-        new RetainedRecordId.Meeting(body, meeting));
+  @Override
+  RetainedRecordId recordId() {
+    return new RetainedRecordId.Meeting(body, meeting);
   }
 }

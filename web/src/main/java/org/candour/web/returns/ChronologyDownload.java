@@ -16,8 +16,8 @@ import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.http.WorkbookDownload;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.sheet.ChronologyWorkbookTemplate;
@@ -54,6 +54,6 @@ public class ChronologyDownload {
   }
 
   static Response file(Field field, List<Map<String, Value>> entries) {
-    return WorkbookDownload.of(new ChronologyWorkbookTemplate(field, entries).file());
+    return DownloadResponses.workbook(new ChronologyWorkbookTemplate(field, entries).file());
   }
 }

@@ -14,9 +14,9 @@ import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.comparison.ScrutinyConcern;
 import org.candour.application.comparison.ScrutinyStatisticsService;
 import org.candour.domain.time.LondonTime;
+import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.http.WorkbookDownload;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 
@@ -44,7 +44,7 @@ public class FiguresDownload {
             callers.requireCaller(partnership, security).who(),
             ReportingPeriodChoice.of(received, LondonTime.dayOf(now.instant())).period(),
             ScrutinyConcern.of(show))
-        .map(WorkbookDownload::of)
+        .map(DownloadResponses::workbook)
         .orElseThrow(NotFoundException::new);
   }
 }

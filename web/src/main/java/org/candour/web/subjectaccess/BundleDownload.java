@@ -17,7 +17,7 @@ import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentService;
-import org.candour.http.BundleResponse;
+import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.CsrfCookie;
@@ -71,7 +71,7 @@ public class BundleDownload {
     return casework
         .subjectAccess()
         .bundle(who, form.selection(), full ? List.of() : form.namesToRedact(), attachments)
-        .map(BundleResponse::of)
+        .map(DownloadResponses::bundle)
         .orElseThrow(NotFoundException::new);
   }
 }

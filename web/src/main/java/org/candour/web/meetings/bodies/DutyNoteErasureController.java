@@ -1,101 +1,69 @@
 package org.candour.web.meetings.bodies;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
-import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
-import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
-import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.Casework;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.Outcome;
 import org.candour.application.erasure.ErasureScope;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.request.Caller;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.RecurringDuty;
-import org.candour.http.MaxBodySize;
 import org.candour.web.cases.EntryErasurePolicy;
-import org.candour.web.common.FlashMessage;
-import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
+import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
-import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.erasure.AbstractErasureController;
 import org.candour.web.erasure.ErasureForm;
 import org.candour.web.erasure.ErasureForm.Answer;
-import org.candour.web.erasure.ErasureForm.NextPage;
 import org.candour.web.erasure.ErasureForm.Subject;
-import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
 
 /** Erases the note recorded with the completion of a standing duty. */
 @Path("p/{partnership}/duties/{duty}/{place: \\d{1,9}}/erase")
 @Controller
 @RequestScoped
-public class DutyNoteErasureController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
+public class DutyNoteErasureController extends AbstractErasureController<Caller> {
   @PathParam("duty")
   String duty = "";
 
   @PathParam("place")
   long place;
 
-  @GET
-  public Response form(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
-    return show(NextPage.first(), caller, form(caller, FormData.empty()));
+  @Override
+  protected Caller open(SecurityContext security) {
+    return callers.requireCaller(partnership, security);
   }
 
-  @POST
-  @HasPreview
-  @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
-    FormData formData = new FormData(sent);
-    ErasureForm form = form(caller, formData);
-    Optional<NextPage> next = form.next();
-    if (next.isPresent()) {
-      return show(next.get(), caller, form);
-    }
-    return OutcomePage.of(
-        casework
-            .duties()
-            .erase(caller.who(), duty, form.command(), CommandOptionFields.options(formData)),
-        done ->
-            PageResponses.redirectTo(
-                StandingDutyController.returnUrl(caller, done), FlashMessage.ERASED),
-        (status, reasons) ->
-            show(NextPage.refused(status, reasons), caller, form(caller, formData)));
+  @Override
+  protected Caller caller(Caller caller) {
+    return caller;
   }
 
-  private Response show(NextPage next, Caller caller, ErasureForm form) {
-    return pages.show(
-        next.status(),
-        next.template(),
-        StandingDutyController.subpage(caller, "Erase a note").failing(!next.wrong().isEmpty()),
-        form.page(
-            next,
-            command ->
-                casework.erasure().preview(caller.who(), new ErasureScope.Partnership(), command)));
+  @Override
+  protected ErasureScope scope() {
+    return new ErasureScope.Partnership();
   }
 
-  private ErasureForm form(Caller caller, FormData formData) {
+  @Override
+  protected Page layout(Caller caller) {
+    return StandingDutyController.subpage(caller, "Erase a note");
+  }
+
+  @Override
+  protected Outcome<?> erase(Caller caller, ErasureCommand.Erase command, CommandOptions options) {
+    return casework.duties().erase(caller.who(), duty, command, options);
+  }
+
+  @Override
+  protected ErasureForm buildForm(Caller caller, FormData formData) {
     BodyView view = StandingDutyController.view(casework, caller, duty);
     RecurringDuty recurringDuty = view.duty(duty).orElseThrow(NotFoundException::new);
     JournalEntry entry =

@@ -1,13 +1,18 @@
 package org.candour.api.files;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.json.InvalidRequestException;
@@ -18,23 +23,33 @@ import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FileView;
 import org.candour.application.files.IncomingFile;
 import org.candour.http.BodySizeLimits;
-import org.candour.http.FileDownloadResponse;
+import org.candour.http.DownloadResponses;
 import org.jspecify.annotations.Nullable;
 
-/** Request handling shared by the case and meeting file endpoints. */
-@ApplicationScoped
-public class AttachmentRequestHandler {
+/**
+ * Base REST endpoint for the files of a case or a meeting. Subclasses declare the upload, because
+ * its query parameters differ.
+ */
+public abstract class AbstractFilesResource {
   /**
    * A body size ceiling above any configured file size limit, so that the rejection can state the
    * configured limit instead.
    */
-  public static final int MAX_BODY_BYTES = 1024 * 1024 * 1024;
+  static final int MAX_BODY_BYTES = 1024 * 1024 * 1024;
 
+  @Inject ApiCallerResolver callers;
   @Inject AttachmentService attachments;
 
-  public AttachmentListResponse list(TenantUser who, AttachmentTarget where) {
+  @PathParam("partnership")
+  String partnership = "";
+
+  abstract AttachmentTarget target();
+
+  /** Lists the files visible to the caller, newest first. */
+  @GET
+  public AttachmentListResponse list() {
     return attachments
-        .list(who, where)
+        .list(callers.tenantUser(partnership), target())
         .map(
             view ->
                 new AttachmentListResponse(
@@ -42,7 +57,36 @@ public class AttachmentRequestHandler {
         .orElseThrow(ProblemException::notFound);
   }
 
-  public static IncomingFile parseUpload(
+  /** Downloads a file. */
+  @GET
+  @Path("{file}")
+  @Produces(MediaType.WILDCARD)
+  public Response download(@PathParam("file") String file) {
+    return attachments
+        .open(callers.tenantUser(partnership), target(), file)
+        .map(DownloadResponses::file)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  Response upload(
+      AttachmentTarget target,
+      @Nullable String name,
+      @Nullable String replaces,
+      InputStream content,
+      HttpHeaders headers,
+      UriInfo here)
+      throws IOException {
+    TenantUser user = callers.tenantUser(partnership);
+    IncomingFile file = parseUpload(name, content, replaces, headers);
+    return OutcomeResponses.createdWithoutETag(
+        attachments.attach(
+            user, target, file, new CommandOptionsParser(headers).idempotencyKeyOnly()),
+        here,
+        FileView::id,
+        AttachmentResponse::of);
+  }
+
+  private static IncomingFile parseUpload(
       @Nullable String name, InputStream content, @Nullable String replaces, HttpHeaders headers) {
     if (name == null || name.isBlank()) {
       throw InvalidRequestException.of(
@@ -57,23 +101,5 @@ public class AttachmentRequestHandler {
         content,
         Optional.ofNullable(replaces).map(Long::valueOf),
         BodySizeLimits.declaredLength(headers.getHeaderString(HttpHeaders.CONTENT_LENGTH)));
-  }
-
-  public Response attach(
-      TenantUser who, AttachmentTarget where, IncomingFile sent, HttpHeaders headers, UriInfo here)
-      throws IOException {
-    return OutcomeResponses.createdWithoutETag(
-        attachments.attach(
-            who, where, sent, new CommandOptionsParser(headers).idempotencyKeyOnly()),
-        here,
-        FileView::id,
-        AttachmentResponse::of);
-  }
-
-  public Response download(TenantUser who, AttachmentTarget where, String file) {
-    return attachments
-        .open(who, where, file)
-        .map(FileDownloadResponse::of)
-        .orElseThrow(ProblemException::notFound);
   }
 }
