@@ -13,8 +13,8 @@ import org.candour.application.store.StoredPartnership;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.JpaCalendar;
 import org.candour.persistence.jpa.JpaFramework;
+import org.candour.persistence.jpa.JpaFrameworkWithdrawal;
 import org.candour.persistence.jpa.JpaPartnership;
-import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
 
 record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements PartnershipRepository {
@@ -56,21 +56,13 @@ record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Partnersh
 
   @Override
   public void withdraw(PartnershipId partnership, int framework, Instant at) {
-    sql.update(
-        "insert into framework_withdrawal (partnership, framework, withdrawn_at)"
-            + " values (?, ?, ?)",
-        partnership.value(),
-        framework,
-        SqlTimestamps.forStorage(at));
+    rows.insert(new JpaFrameworkWithdrawal(partnership, framework, at));
   }
 
   @Override
   public Set<Integer> withdrawn(PartnershipId partnership) {
     return Set.copyOf(
-        sql.query(
-            "select framework from framework_withdrawal where partnership = ?",
-            row -> row.getInt(1),
-            List.of(partnership.value())));
+        rows.list("frameworkWithdrawal.versions", Integer.class, Map.of("p", partnership.value())));
   }
 
   @Override

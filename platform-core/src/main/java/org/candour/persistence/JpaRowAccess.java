@@ -8,11 +8,14 @@ import jakarta.persistence.TypedQuery;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A thin JPA wrapper: named queries that return unmanaged entities, and inserts that are flushed at
- * once. Entities have no relationships, so JPA could not order parent and child inserts itself.
+ * A thin JPA wrapper: named queries that return unmanaged entities, and writes that are flushed at
+ * once, so that they reach the database in call order with the JDBC statements of the same
+ * transaction. Entities have no relationships, so JPA could not order parent and child inserts
+ * itself.
  */
 record JpaRowAccess(EntityManager em) {
   <T> List<T> list(String query, Class<T> type, Map<String, Object> named) {
@@ -23,6 +26,12 @@ record JpaRowAccess(EntityManager em) {
     return named(query, type, named).setMaxResults(most).getResultList();
   }
 
+  /** Runs a query that returns at most one result. */
+  <T> Optional<T> find(String query, Class<T> type, Map<String, Object> named) {
+    return list(query, type, named).stream().findFirst();
+  }
+
+  /** Runs an update or delete and returns the number of rows matched. */
   int executeUpdate(String query, Map<String, Object> named) {
     Query change = em.createNamedQuery(query);
     named.forEach(change::setParameter);
@@ -31,6 +40,13 @@ record JpaRowAccess(EntityManager em) {
 
   void insert(Object row) {
     em.persist(row);
+    em.flush();
+    em.clear();
+  }
+
+  /** Inserts the row, or updates the stored row that has its key. */
+  void merge(Object row) {
+    em.merge(row);
     em.flush();
     em.clear();
   }

@@ -25,6 +25,8 @@ import org.candour.application.store.RateLimitRepository;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredFramework;
 import org.candour.application.store.admin.RestoreRepository;
+import org.candour.application.store.admin.SandboxRepository;
+import org.candour.application.store.webhooks.WebhookRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
@@ -99,6 +101,15 @@ class GrantsTest {
       db.run(tx -> tx.parties().replace(db.here(), id, openings));
     }
     Map<String, List<Object>> questions = TenancyTest.fill(db);
+    // A merge sends an update only if the row has changed.
+    db.run(
+        tx -> {
+          tx.repository(SandboxRepository.class).actAs(db.here(), TestStore.SAM, TestStore.SAM);
+          tx.repository(WebhookRepository.class)
+              .put(
+                  db.here(),
+                  TenancyTest.webhook().withRotatedSecret(TestStore.sha(), TestStore.NOW));
+        });
     for (Method call : TenancyTest.calls()) {
       List<Object> question = questions.get(TenancyTest.name(call));
       if (question != null) {

@@ -1,27 +1,15 @@
 package org.candour.persistence.sql;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseChangeRepository;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.ChangedCases;
-import org.candour.application.store.webhooks.WebhookRepository;
-import org.candour.application.store.webhooks.WebhookRow;
-import org.candour.application.store.webhooks.WebhookRow.Earlier;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.persistence.jpa.SqlTimestamps;
-import org.candour.proof.ByteString;
 
-/** The JDBC repository for the case change feed and for webhook subscriptions. */
-public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository, WebhookRepository {
+/** The JDBC repository for the case change feed. */
+public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
   private static final int BATCH_SIZE = 500;
 
   /**
@@ -107,54 +95,5 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository, 
   public void restart(PartnershipId partnership, String began) {
     sql.update(
         "update change_counter set began = ? where partnership = ?", began, partnership.value());
-  }
-
-  @Override
-  public List<WebhookRow> all(PartnershipId partnership) {
-    return sql.query(
-        "select * from callback where partnership = ? and ended_at is null order by id",
-        SqlCaseChangeRepository::callback,
-        List.of(partnership.value()));
-  }
-
-  @Override
-  public void put(PartnershipId partnership, WebhookRow row) {
-    sql.insert(
-        "callback (partnership, id, person, server, kinds, address, secret, earlier,"
-            + " earlier_until, set_at, ended_at)",
-        List.of(
-            Arrays.asList(
-                partnership.value(),
-                row.id(),
-                row.person().value(),
-                row.server(),
-                String.join(" ", new TreeSet<>(row.kinds())),
-                row.address().array(),
-                row.secret().array(),
-                row.earlier().map(earlier -> earlier.secret().array()).orElse(null),
-                row.earlier()
-                    .map(earlier -> SqlTimestamps.forStorage(earlier.until()))
-                    .orElse(null),
-                SqlTimestamps.forStorage(row.setAt()),
-                row.ended().map(SqlTimestamps::forStorage).orElse(null))),
-        " on duplicate key update secret = values(secret), earlier = values(earlier),"
-            + " earlier_until = values(earlier_until), ended_at = values(ended_at)");
-  }
-
-  private static WebhookRow callback(ResultSet row) throws SQLException {
-    byte[] earlier = row.getBytes("earlier");
-    return new WebhookRow(
-        row.getString("id"),
-        new PersonId(row.getString("person")),
-        row.getString("server"),
-        Set.of(row.getString("kinds").split(" ", -1)),
-        ByteString.of(row.getBytes("address")),
-        ByteString.of(row.getBytes("secret")),
-        earlier == null
-            ? Optional.empty()
-            : Optional.of(
-                new Earlier(ByteString.of(earlier), row.getTimestamp("earlier_until").toInstant())),
-        row.getTimestamp("set_at").toInstant(),
-        Optional.empty());
   }
 }

@@ -54,7 +54,7 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
   public List<OwnNoteRow> privateNotes(PartnershipId partnership, String caseId) {
     return sql.query(
         "select * from own_note where partnership = ? and subject = ? order by person, about",
-        SqlNoteRepository::note,
+        SqlNoteQueries::note,
         List.of(partnership.value(), caseId));
   }
 
@@ -62,7 +62,7 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
   public List<MinutesTextRow> draftMinutes(PartnershipId partnership, String meeting) {
     return sql.query(
         "select * from minutes_text where partnership = ? and meeting = ? order by part",
-        SqlDraftMinutesRepository::row,
+        SqlDraftMinutesQueries::row,
         List.of(partnership.value(), meeting));
   }
 

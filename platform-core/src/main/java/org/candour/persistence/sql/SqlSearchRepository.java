@@ -15,7 +15,7 @@ public record SqlSearchRepository(Sql sql) implements SearchRepository {
   public List<OwnNoteRow> notesBy(PartnershipId partnership, PersonId author) {
     return sql.query(
         "select * from own_note where partnership = ? and person = ? order by subject, about",
-        SqlNoteRepository::note,
+        SqlNoteQueries::note,
         List.of(partnership.value(), author.value()));
   }
 
@@ -23,7 +23,7 @@ public record SqlSearchRepository(Sql sql) implements SearchRepository {
   public List<MinutesTextRow> draftMinutes(PartnershipId partnership) {
     return sql.query(
         "select * from minutes_text where partnership = ? order by body, meeting, part",
-        SqlDraftMinutesRepository::row,
+        SqlDraftMinutesQueries::row,
         List.of(partnership.value()));
   }
 

@@ -7,49 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.store.AccessScope;
-import org.candour.application.store.notes.NoteRepository;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.application.store.notes.OwnTaskItem;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 
-public record SqlNoteRepository(Sql sql) implements NoteRepository {
+/** The statements on private notes that involve other tables: case access and appointments. */
+public record SqlNoteQueries(Sql sql) {
 
-  @Override
-  public List<OwnNoteRow> of(PartnershipId partnership, String subject, PersonId person) {
-    return sql.query(
-        "select * from own_note where partnership = ? and subject = ? and person = ?"
-            + " order by about",
-        SqlNoteRepository::note,
-        List.of(partnership.value(), subject, person.value()));
-  }
-
-  @Override
-  public void put(PartnershipId partnership, OwnNoteRow note) {
-    sql.update(
-        "delete from own_note where partnership = ? and subject = ? and person = ? and about = ?",
-        partnership.value(),
-        note.subject(),
-        note.person().value(),
-        note.about());
-    if (note.content().length() > 0) {
-      sql.update(
-          "insert into own_note (partnership, subject, person, about, written_at, content, due_on,"
-              + " done) values (?, ?, ?, ?, ?, ?, ?, ?)",
-          partnership.value(),
-          note.subject(),
-          note.person().value(),
-          note.about(),
-          SqlTimestamps.forStorage(note.at()),
-          note.content().array(),
-          note.by().orElse(null),
-          note.done());
-    }
-  }
-
-  @Override
   public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope to, int most) {
     List<Object> values = new ArrayList<>(List.of(partnership.value(), to.person().value()));
     String open = new CaseAccessSql(partnership, to).and("n.subject", values);
@@ -64,7 +30,6 @@ public record SqlNoteRepository(Sql sql) implements NoteRepository {
         values);
   }
 
-  @Override
   public int deleteForLeavers(PartnershipId partnership, LocalDate day) {
     return sql.update(
         "delete from own_note where partnership = ? and not exists (select 1 from appointment a"

@@ -1,0 +1,57 @@
+package org.candour.persistence;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.notes.NoteRepository;
+import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.application.store.notes.OwnTaskItem;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.JpaNote;
+import org.candour.persistence.sql.SqlNoteQueries;
+
+/** The JPA repository for private notes. */
+record JpaNoteRepository(JpaRowAccess rows, SqlNoteQueries queries) implements NoteRepository {
+
+  @Override
+  public List<OwnNoteRow> of(PartnershipId partnership, String subject, PersonId person) {
+    return rows
+        .list(
+            "note.of",
+            JpaNote.class,
+            Map.of("p", partnership.value(), "subject", subject, "person", person.value()))
+        .stream()
+        .map(JpaNote::row)
+        .toList();
+  }
+
+  @Override
+  public void put(PartnershipId partnership, OwnNoteRow note) {
+    rows.executeUpdate(
+        "note.delete",
+        Map.of(
+            "p",
+            partnership.value(),
+            "subject",
+            note.subject(),
+            "person",
+            note.person().value(),
+            "about",
+            note.about()));
+    if (note.content().length() > 0) {
+      rows.insert(new JpaNote(partnership, note));
+    }
+  }
+
+  @Override
+  public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope to, int most) {
+    return queries.tasks(partnership, to, most);
+  }
+
+  @Override
+  public int deleteForLeavers(PartnershipId partnership, LocalDate day) {
+    return queries.deleteForLeavers(partnership, day);
+  }
+}

@@ -1,0 +1,55 @@
+package org.candour.persistence;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.auth.SavedFormRepository;
+import org.candour.application.auth.SavedFormRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.AsciiKeys;
+import org.candour.persistence.jpa.JpaSavedForm;
+
+/** The JPA repository for forms saved after a session ended. */
+record JpaSavedFormRepository(JpaRowAccess rows) implements SavedFormRepository {
+
+  @Override
+  public void save(PartnershipId partnership, SavedFormRow form) {
+    rows.insert(new JpaSavedForm(partnership, form));
+  }
+
+  @Override
+  public List<SavedFormRow> of(PartnershipId partnership, PersonId person, Instant now) {
+    return rows
+        .list(
+            "savedForm.of",
+            JpaSavedForm.class,
+            Map.of(
+                "p",
+                partnership.value(),
+                "person",
+                person.value(),
+                "now",
+                now.truncatedTo(ChronoUnit.MICROS)))
+        .stream()
+        .map(JpaSavedForm::row)
+        .toList();
+  }
+
+  @Override
+  public boolean drop(PartnershipId partnership, PersonId person, String id) {
+    return AsciiKeys.allValid(id)
+        && rows.executeUpdate(
+                "savedForm.delete",
+                Map.of("p", partnership.value(), "person", person.value(), "id", id))
+            > 0;
+  }
+
+  @Override
+  public int dropExpired(PartnershipId partnership, Instant now) {
+    return rows.executeUpdate(
+        "savedForm.deleteExpired",
+        Map.of("p", partnership.value(), "now", now.truncatedTo(ChronoUnit.MICROS)));
+  }
+}

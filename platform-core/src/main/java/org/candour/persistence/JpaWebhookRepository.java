@@ -1,0 +1,24 @@
+package org.candour.persistence;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.application.store.webhooks.WebhookRepository;
+import org.candour.application.store.webhooks.WebhookRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.JpaWebhook;
+
+/** The JPA repository for webhook subscriptions. */
+record JpaWebhookRepository(JpaRowAccess rows) implements WebhookRepository {
+
+  @Override
+  public List<WebhookRow> all(PartnershipId partnership) {
+    return rows.list("webhook.active", JpaWebhook.class, Map.of("p", partnership.value())).stream()
+        .map(JpaWebhook::row)
+        .toList();
+  }
+
+  @Override
+  public void put(PartnershipId partnership, WebhookRow row) {
+    rows.merge(new JpaWebhook(partnership, row));
+  }
+}

@@ -1,0 +1,15 @@
+package org.candour.persistence.jpa;
+
+import java.util.List;
+
+/** The composite key (partnership, person). */
+class PersonKey extends CompositeKey {
+  private static final long serialVersionUID = 1L;
+  String partnership = "";
+  String person = "";
+
+  @Override
+  List<Object> parts() {
+    return List.of(partnership, person);
+  }
+}

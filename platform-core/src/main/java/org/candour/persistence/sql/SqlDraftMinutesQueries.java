@@ -1,0 +1,34 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import org.candour.application.store.MeetingRow;
+import org.candour.application.store.minutes.MinutesTextRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.proof.ByteString;
+
+/** The query that joins draft minutes to the meetings projection, and their JDBC row mapper. */
+public record SqlDraftMinutesQueries(Sql sql) {
+
+  public List<MeetingRow> assignedTo(PartnershipId partnership, PersonId person) {
+    return sql.query(
+        "select m.* from minutes_turn t join meeting m on m.partnership = t.partnership"
+            + " and m.body = t.body and m.meeting = t.meeting where t.partnership = ?"
+            + " and t.person = ? order by m.starts_at, m.body, m.meeting",
+        SqlMeetingRepository::meeting,
+        List.of(partnership.value(), person.value()));
+  }
+
+  static MinutesTextRow row(ResultSet row) throws SQLException {
+    return new MinutesTextRow(
+        row.getString("body"),
+        row.getString("meeting"),
+        row.getString("part"),
+        row.getInt("number"),
+        new PersonId(row.getString("person")),
+        row.getTimestamp("written_at").toInstant(),
+        ByteString.of(row.getBytes("content")));
+  }
+}
