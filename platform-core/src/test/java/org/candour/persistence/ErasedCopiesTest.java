@@ -78,7 +78,8 @@ class ErasedCopiesTest {
 
   @Test
   void in_every_table_of_drafts_when_a_case_or_a_sandbox_is_erased(TestStore db) {
-    String caseId = (String) TenancyTest.fill(db).getOrDefault("Cases.byId", List.of()).get(0);
+    String caseId =
+        (String) TenancyTest.fill(db).getOrDefault("CaseRepository.byId", List.of()).get(0);
     assertThat(ErasureTargets.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") > 0);
 
     db.run(tx -> tx.repository(ErasureRepository.class).deleteDrafts(db.there(), caseId));

@@ -20,21 +20,20 @@ import org.candour.proof.ByteString;
 @NamedQuery(
     name = "draftAnswer.of",
     query =
-        "select r from JpaDraftAnswer r where r.partnership = :p and r.subject ="
-            + " :subject and r.review = :review and r.step = :step and r.agency = :agency"
-            + " order by r.field")
+        "select r from JpaDraftAnswer r where r.partnership = :p and r.subject = :subject"
+            + " and r.review = :review and r.step = :step and r.agency = :agency order by r.field")
 @NamedQuery(
     name = "draftAnswer.replace",
     query =
-        "update JpaDraftAnswer r set r.number = :number, r.person = :person,"
-            + " r.writtenAt = :at, r.content = :content where r.partnership = :p and"
-            + " r.subject = :subject and r.review = :review and r.step = :step and"
-            + " r.agency = :agency and r.field = :field and r.number = :previous")
+        "update JpaDraftAnswer r set r.number = :number, r.person = :person, r.writtenAt = :at,"
+            + " r.content = :content where r.partnership = :p and r.subject = :subject"
+            + " and r.review = :review and r.step = :step and r.agency = :agency"
+            + " and r.field = :field and r.number = :previous")
 @NamedQuery(
     name = "draftAnswer.deleteAll",
     query =
-        "delete from JpaDraftAnswer r where r.partnership = :p and r.subject ="
-            + " :subject and r.review = :review and r.step = :step and r.agency = :agency")
+        "delete from JpaDraftAnswer r where r.partnership = :p and r.subject = :subject"
+            + " and r.review = :review and r.step = :step and r.agency = :agency")
 public class JpaDraftAnswer {
   @Id String partnership;
   @Id String subject;

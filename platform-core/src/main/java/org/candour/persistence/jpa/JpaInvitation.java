@@ -28,27 +28,27 @@ import org.jspecify.annotations.Nullable;
 @NamedQuery(
     name = "invitation.replaceFirst",
     query =
-        "update JpaInvitation r set r.secret = :secret, r.name = :name, r.agency ="
-            + " :agency, r.post = :post, r.madeAt = :made, r.validUntil = :until,"
-            + " r.takenAt = null where r.partnership = :p and r.invited = ''")
+        "update JpaInvitation r set r.secret = :secret, r.name = :name, r.agency = :agency,"
+            + " r.post = :post, r.madeAt = :made, r.validUntil = :until, r.takenAt = null"
+            + " where r.partnership = :p and r.invited = ''")
 @NamedQuery(
     name = "invitation.link",
     query =
-        "select r from JpaInvitation r where r.partnership = :p and r.secret ="
-            + " :secret and r.invited <> ''")
+        "select r from JpaInvitation r where r.partnership = :p and r.secret = :secret"
+            + " and r.invited <> ''")
 @NamedQuery(
     name = "invitation.recordReuse",
     query =
-        "update JpaInvitation r set r.triedAt = :at where r.partnership = :p and"
-            + " r.secret = :secret")
+        "update JpaInvitation r set r.triedAt = :at where r.partnership = :p"
+            + " and r.secret = :secret")
 @NamedQuery(
     name = "invitation.reused",
-    query = "select r from JpaInvitation r where r.partnership = :p and r.triedAt is" + " not null")
+    query = "select r from JpaInvitation r where r.partnership = :p and r.triedAt is not null")
 @NamedQuery(
     name = "invitation.accept",
     query =
-        "update JpaInvitation r set r.takenAt = :at, r.name = '' where"
-            + " r.partnership = :p and r.secret = :secret and r.takenAt is null")
+        "update JpaInvitation r set r.takenAt = :at, r.name = '' where r.partnership = :p"
+            + " and r.secret = :secret and r.takenAt is null")
 public class JpaInvitation {
   @Id String partnership;
   @Id byte[] secret;

@@ -15,8 +15,8 @@ import org.candour.domain.tenancy.PersonId;
 @NamedQuery(
     name = "minutesAssignment.delete",
     query =
-        "delete from JpaMinutesAssignment r where r.partnership = :p and r.body ="
-            + " :body and r.meeting = :meeting")
+        "delete from JpaMinutesAssignment r where r.partnership = :p and r.body = :body"
+            + " and r.meeting = :meeting")
 public class JpaMinutesAssignment {
   @Id String partnership;
   @Id String body;

@@ -24,15 +24,14 @@ import org.candour.proof.ByteString;
 @NamedQuery(
     name = "minutesText.number",
     query =
-        "select r.number from JpaMinutesText r where r.partnership = :p and r.body"
-            + " = :body and r.meeting = :meeting and r.part = :part")
+        "select r.number from JpaMinutesText r where r.partnership = :p and r.body = :body"
+            + " and r.meeting = :meeting and r.part = :part")
 @NamedQuery(
     name = "minutesText.replace",
     query =
-        "update JpaMinutesText r set r.number = :number, r.person = :person,"
-            + " r.writtenAt = :at, r.content = :content where r.partnership = :p and"
-            + " r.body = :body and r.meeting = :meeting and r.part = :part and r.number ="
-            + " :previous")
+        "update JpaMinutesText r set r.number = :number, r.person = :person, r.writtenAt = :at,"
+            + " r.content = :content where r.partnership = :p and r.body = :body"
+            + " and r.meeting = :meeting and r.part = :part and r.number = :previous")
 @NamedQuery(
     name = "minutesText.delete",
     query =

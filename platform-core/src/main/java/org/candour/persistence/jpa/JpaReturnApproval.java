@@ -22,18 +22,19 @@ import org.jspecify.annotations.Nullable;
 @NamedQuery(
     name = "returnApproval.find",
     query =
-        "select r from JpaReturnApproval r where r.partnership = :p and r.subject ="
-            + " :subject and r.review = :review and r.step = :step and r.agency = :agency")
+        "select r from JpaReturnApproval r where r.partnership = :p and r.subject = :subject"
+            + " and r.review = :review and r.step = :step and r.agency = :agency")
 @NamedQuery(
     name = "returnApproval.involving",
     query =
-        "select r from JpaReturnApproval r where r.partnership = :p and (r.writer ="
-            + " :person or r.manager = :person) order by r.askedAt, r.subject, r.agency")
+        "select r from JpaReturnApproval r where r.partnership = :p"
+            + " and (r.writer = :person or r.manager = :person)"
+            + " order by r.askedAt, r.subject, r.agency")
 @NamedQuery(
     name = "returnApproval.delete",
     query =
-        "delete from JpaReturnApproval r where r.partnership = :p and r.subject ="
-            + " :subject and r.review = :review and r.step = :step and r.agency = :agency")
+        "delete from JpaReturnApproval r where r.partnership = :p and r.subject = :subject"
+            + " and r.review = :review and r.step = :step and r.agency = :agency")
 public class JpaReturnApproval {
   @Id String partnership;
   @Id String subject;

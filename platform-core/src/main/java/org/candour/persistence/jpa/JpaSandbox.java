@@ -24,13 +24,12 @@ import org.jspecify.annotations.Nullable;
     query = "select r.aheadSeconds from JpaSandbox r where r.partnership = :p")
 @NamedQuery(
     name = "sandbox.close",
-    query =
-        "update JpaSandbox r set r.closed = true where r.owner = :owner and" + " r.closed = false")
+    query = "update JpaSandbox r set r.closed = true where r.owner = :owner and r.closed = false")
 @NamedQuery(
     name = "sandbox.advanceClock",
     query =
-        "update JpaSandbox r set r.aheadSeconds = r.aheadSeconds + :seconds where"
-            + " r.partnership = :p")
+        "update JpaSandbox r set r.aheadSeconds = r.aheadSeconds + :seconds"
+            + " where r.partnership = :p")
 public class JpaSandbox {
   @Id String partnership;
 

@@ -16,8 +16,7 @@ import org.candour.domain.tenancy.PersonId;
 @NamedQuery(
     name = "sandboxRole.find",
     query =
-        "select r.actingAs from JpaSandboxRole r where r.partnership = :p and"
-            + " r.person = :person")
+        "select r.actingAs from JpaSandboxRole r where r.partnership = :p and r.person = :person")
 public class JpaSandboxRole {
   @Id String partnership;
   @Id String person;

@@ -19,8 +19,8 @@ import org.candour.proof.ByteString;
 @NamedQuery(
     name = "savedForm.of",
     query =
-        "select r from JpaSavedForm r where r.partnership = :p and r.person ="
-            + " :person and r.keptUntil > :now order by r.id")
+        "select r from JpaSavedForm r where r.partnership = :p and r.person = :person"
+            + " and r.keptUntil > :now order by r.id")
 @NamedQuery(
     name = "savedForm.delete",
     query =
@@ -28,7 +28,7 @@ import org.candour.proof.ByteString;
             + " and r.id = :id")
 @NamedQuery(
     name = "savedForm.deleteExpired",
-    query = "delete from JpaSavedForm r where r.partnership = :p and r.keptUntil <=" + " :now")
+    query = "delete from JpaSavedForm r where r.partnership = :p and r.keptUntil <= :now")
 public class JpaSavedForm {
   @Id String partnership;
   @Id String person;

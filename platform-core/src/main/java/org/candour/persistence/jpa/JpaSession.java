@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 @NamedQuery(
     name = "session.touch",
     query =
-        "update JpaSession r set r.seenAt = :at where r.id = :id and r.endedAt is"
-            + " null and r.seenAt < :at")
+        "update JpaSession r set r.seenAt = :at where r.id = :id and r.endedAt is null"
+            + " and r.seenAt < :at")
 @NamedQuery(
     name = "session.end",
     query =

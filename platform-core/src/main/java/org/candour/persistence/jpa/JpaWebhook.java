@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 @NamedQuery(
     name = "webhook.active",
     query =
-        "select r from JpaWebhook r where r.partnership = :p and r.endedAt is null"
-            + " order by r.id")
+        "select r from JpaWebhook r where r.partnership = :p and r.endedAt is null order by r.id")
 public class JpaWebhook {
   @Id String partnership;
   @Id String id;

@@ -1,4 +1,4 @@
-package org.candour.persistence.sql;
+package org.candour.persistence.jpa;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
