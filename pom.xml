@@ -16,7 +16,7 @@
     </license>
   </licenses>
 
-  <!-- Imports run one way: deploy -> web, api -> tenant-config -> platform-core -->
+  <!-- Module dependencies: deploy -> web, api -> tenant-config -> platform-core -->
   <modules>
     <module>platform-core</module>
     <module>tenant-config</module>
@@ -34,11 +34,11 @@
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- JaCoCo's agent, in the profile coverage -->
     <argLine/>
-    <!-- most classes are over before Java's second compiler pays -->
+    <!-- most test classes finish before the C2 JIT compiler pays off -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.processes>2</test.processes>
     <test.services>3</test.services>
-    <!-- what takes long is for "deploy/test whole" -->
+    <!-- slow tests run only in "deploy/test whole" -->
     <excludedGroups>long</excludedGroups>
 
     <!-- The server and what it provides -->
@@ -49,7 +49,7 @@
     <krazo.version>3.0.1</krazo.version>
     <eclipselink.version>4.0.7</eclipselink.version>
 
-    <!-- What the application brings -->
+    <!-- Libraries bundled with the application -->
     <jspecify.version>1.0.1</jspecify.version>
     <jackson.version>2.22.4</jackson.version>
     <connector-j.version>9.7.0</connector-j.version>
@@ -83,7 +83,7 @@
     <maven-artifact.version>3.9.16</maven-artifact.version>
     <semver4j.version>6.0.0</semver4j.version>
 
-    <!-- Gates: Error Prone 2.43 and later need a newer JDK than 17 -->
+    <!-- Static checks: Error Prone 2.43 and later need a newer JDK than 17 -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.27.0</google-java-format.version>
@@ -91,13 +91,13 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Velocity asks for 3.17.0, against which CVE-2025-48924 is known. -->
+      <!-- Velocity depends on 3.17.0, which is affected by CVE-2025-48924. -->
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
         <version>${commons-lang3.version}</version>
       </dependency>
-      <!-- The Arquillian BOM names 1.10.2 of this one, which was never published; the first entry wins. -->
+      <!-- The Arquillian BOM lists version 1.10.2 of this artifact, which was never published; the first entry wins. -->
       <dependency>
         <groupId>org.jboss.arquillian.testenricher</groupId>
         <artifactId>arquillian-testenricher-initialcontext</artifactId>
@@ -231,7 +231,7 @@
         <artifactId>oauth2-oidc-sdk</artifactId>
         <version>${oauth2-oidc-sdk.version}</version>
       </dependency>
-      <!-- PDF: the booklet of a meeting or a review, with PDFBox in it -->
+      <!-- PDF generation for meeting and review packs; includes PDFBox -->
       <dependency>
         <groupId>io.github.openhtmltopdf</groupId>
         <artifactId>openhtmltopdf-pdfbox</artifactId>
@@ -243,7 +243,7 @@
         <artifactId>fastexcel</artifactId>
         <version>${fastexcel.version}</version>
       </dependency>
-      <!-- DejaVu Sans, which has the letters of people's names; nothing but typefaces is in it -->
+      <!-- the DejaVu Sans fonts, which cover the characters in people's names; contains no code -->
       <dependency>
         <groupId>net.sf.jasperreports</groupId>
         <artifactId>jasperreports-fonts</artifactId>
@@ -329,7 +329,7 @@
         <version>${verapdf.version}</version>
         <scope>test</scope>
         <exclusions>
-          <!-- only its reports need it, and it would take the place of Java's own XML in all tests -->
+          <!-- only its reports need it, and it would replace the JDK's XML implementation in all tests -->
           <exclusion>
             <groupId>net.sf.saxon</groupId>
             <artifactId>Saxon-HE</artifactId>
@@ -342,7 +342,7 @@
         <version>${maven-artifact.version}</version>
         <scope>test</scope>
         <exclusions>
-          <!-- comparing versions needs none of its own -->
+          <!-- version comparison needs none of its dependencies -->
           <exclusion>
             <groupId>*</groupId>
             <artifactId>*</artifactId>
@@ -397,8 +397,8 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- "processing" complains of every annotation that no processor claims, so of all of Jakarta EE,
-                   "classfile" of the OSGi annotations inside its jars -->
+              <!-- "processing" warns about every annotation that no processor claims, which is all of Jakarta EE;
+                   "classfile" warns about the OSGi annotations in its jars -->
               <arg>-Xlint:all,-processing,-classfile</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
@@ -422,7 +422,7 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
-                <!-- a test may dereference what it has just looked up: a null there is a failure with a stack trace -->
+                <!-- no NullAway in tests: a null there already fails with a stack trace -->
                 <compilerArgs combine.self="override">
                   <arg>-Xlint:all,-processing,-classfile</arg>
                   <arg>-Werror</arg>
@@ -459,9 +459,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- two classes at a time, each process with a database of its own -->
+            <!-- two test classes at a time, each fork with its own database -->
             <forkCount>${test.processes}</forkCount>
-            <!-- filled in late -->
+            <!-- evaluated late, after other plugins have set the properties -->
             <argLine>@{argLine} ${test.compiler} -XX:+UseSerialGC -Xmx768m -Duser.timezone=UTC</argLine>
           </configuration>
         </plugin>
@@ -498,7 +498,7 @@
                   <version>[17,)</version>
                 </requireJavaVersion>
                 <dependencyConvergence>
-                  <!-- what the server provides is bound together by the server -->
+                  <!-- the server manages the versions of the libraries that it provides -->
                   <excludedScopes>
                     <scope>provided</scope>
                     <scope>test</scope>
@@ -537,7 +537,7 @@
 
   <profiles>
     <profile>
-      <!-- what the tests run through, as a report in each module's target/site/jacoco. It holds no threshold -->
+      <!-- test coverage report in each module's target/site/jacoco; no threshold is enforced -->
       <id>coverage</id>
       <build>
         <plugins>
@@ -565,7 +565,7 @@
       </build>
     </profile>
     <profile>
-      <!-- a database server that is named is one for all processes -->
+      <!-- an external database server is shared by all forks -->
       <id>named-server</id>
       <activation>
         <property>
@@ -578,7 +578,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- for the desk: without formatter and Error Prone. All gates stay in deploy/test -->
+      <!-- for local development: skips the formatter and Error Prone. deploy/test still runs all checks -->
       <id>quick</id>
       <properties>
         <spotless.check.skip>true</spotless.check.skip>

@@ -11,12 +11,12 @@
   </parent>
 
   <artifactId>api</artifactId>
-  <name>Candour: the programming interface</name>
+  <name>Candour: REST API</name>
 
   <properties>
     <swagger-parser.version>2.1.48</swagger-parser.version>
     <json-schema.version>1.5.9</json-schema.version>
-    <!-- as in the server -->
+    <!-- the version that the server provides -->
     <jersey.version>3.1.11</jersey.version>
   </properties>
 
@@ -34,12 +34,12 @@
       <artifactId>microprofile</artifactId>
       <type>pom</type>
     </dependency>
-    <!-- signing in on pages by OpenID Connect -->
+    <!-- OpenID Connect login for the web UI -->
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
     </dependency>
-    <!-- the description of the interface is parsed and held to the answers -->
+    <!-- tests parse the OpenAPI specification and validate responses against it -->
     <dependency>
       <groupId>io.swagger.parser.v3</groupId>
       <artifactId>swagger-parser</artifactId>
@@ -57,7 +57,7 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- the types that messages are made of outside a server -->
+    <!-- JAX-RS runtime for tests that run outside a server -->
     <dependency>
       <groupId>org.glassfish.jersey.core</groupId>
       <artifactId>jersey-common</artifactId>

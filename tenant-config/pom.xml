@@ -11,13 +11,13 @@
   </parent>
 
   <artifactId>tenant-config</artifactId>
-  <name>Candour: frameworks, read and checked</name>
+  <name>Candour: framework parsing and validation</name>
 
   <properties>
     <json-schema.version>1.5.9</json-schema.version>
-    <!-- thousands of examples are played: here it does pay -->
+    <!-- thousands of examples run here, so the C2 JIT compiler pays off -->
     <test.compiler/>
-    <!-- the longest first, or one process waits for the other at the end -->
+    <!-- longest test classes first, so that the forks finish together -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
 
@@ -47,7 +47,7 @@
       <groupId>de.focus-shift</groupId>
       <artifactId>jollyday-jaxb</artifactId>
     </dependency>
-    <!-- the published schema is held to the reader -->
+    <!-- tests check the published JSON Schema against the parser -->
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>

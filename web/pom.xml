@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>web</artifactId>
-  <name>Candour: pages</name>
+  <name>Candour: web UI</name>
 
   <properties>
     <webjars>${project.build.directory}/design-system/META-INF/resources/webjars</webjars>
@@ -57,7 +57,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- only the built sheets and scripts of the two WebJars; no Node, no Sass -->
+            <!-- only the compiled CSS and JavaScript of the two WebJars; no Node, no Sass -->
             <id>design-system</id>
             <phase>generate-resources</phase>
             <goals>
@@ -88,7 +88,7 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- the typeface, the crest and the crown are for gov.uk only: out they go, or the build fails -->
+            <!-- the font, crest and crown are licensed for GOV.UK only: remove them, or fail the build -->
             <id>not-gov-uk</id>
             <phase>process-resources</phase>
             <goals>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <arquillian xmlns="http://jboss.org/schema/arquillian">
   <defaultProtocol type="Servlet 5.0"/>
-  <!-- The settings in braces are laid by ContainerBootstrapListener before the first test. -->
+  <!-- ContainerBootstrapListener sets the properties in braces before the first test. -->
   <container qualifier="payara-micro" default="true">
     <configuration>
       <property name="randomHttpPort">true</property>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE glassfish-web-app PUBLIC "-//GlassFish.org//DTD GlassFish Application Server 3.1 Servlet 3.0//EN" "http://glassfish.org/dtds/glassfish-web-app_3_0-1.dtd">
 <glassfish-web-app>
-  <!-- the war's own libraries come first: the server's Jackson is older -->
+  <!-- prefer the war's libraries, because the server's Jackson is older -->
   <class-loader delegate="false"/>
 </glassfish-web-app>

@@ -2,7 +2,7 @@
 <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
   <display-name>Candour</display-name>
 
-  <!-- What the application itself did not answer: the server's own pages show exceptions and SQL. -->
+  <!-- For errors that the application does not handle: the server's default pages would expose exceptions and SQL. -->
   <error-page>
     <error-code>404</error-code>
     <location>/not-found.html</location>
@@ -20,7 +20,7 @@
     <url-pattern>/not-found.html</url-pattern>
   </servlet-mapping>
 
-  <!-- Nobody reaches it: it only has to be the last to start. -->
+  <!-- Has no mapping: it exists only to be initialised last. -->
   <servlet>
     <servlet-name>started</servlet-name>
     <servlet-class>org.candour.deploy.jobs.StartupMarkerServlet</servlet-class>

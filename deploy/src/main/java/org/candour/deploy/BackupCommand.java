@@ -55,9 +55,9 @@ final class BackupCommand {
     int most = arguments.get(0).equals(RESTORE) && arguments.contains(AS_IT_WAS) ? 4 : 3;
     if (arguments.size() < most - 1 || arguments.size() > most) {
       System.err.println(
-          "Write it as: java -jar candour.jar "
+          "Usage: java -jar candour.jar "
               + arguments.get(0)
-              + " FOLDER, and after it the folder for the keys if that is not FOLDER-keys.");
+              + " FOLDER [KEYS-FOLDER] (the default for KEYS-FOLDER is FOLDER-keys)");
       return EXIT_FAILURE;
     }
     try {
@@ -65,7 +65,7 @@ final class BackupCommand {
     } catch (StartupException e) {
       System.err.println("Nothing was done. " + e.getMessage());
     } catch (ApplicationToolException | IOException e) {
-      System.err.println("Nothing was done, for a reason that is not known: " + e);
+      System.err.println("Nothing was done. Unexpected error: " + e);
     }
     return EXIT_FAILURE;
   }
@@ -84,7 +84,7 @@ final class BackupCommand {
     }
     if (backup && !Files.isDirectory(folder)) {
       throw new StartupException(
-          "There is no home at " + folder + ". Set candour.home, or candour.db.url.");
+          "No data directory at " + folder + ". Set candour.home, or candour.db.url.");
     }
     if (backup && DataDirectory.isRunning(folder)) {
       try (BackupDatabaseAccount account =

@@ -53,7 +53,7 @@ public final class Candour {
       System.err.println("Candour has not started. " + e.getMessage());
       System.exit(1);
     } catch (RuntimeException | Error e) {
-      System.err.println("Candour has not started, for a reason that it does not know: " + e);
+      System.err.println("Candour has not started. Unexpected error: " + e);
       System.exit(1);
     }
   }
@@ -88,10 +88,9 @@ public final class Candour {
     stopping.register(
         new DailyBackupJob(settings, installation, groundwork.home().folder()).start());
     printReadyMessage(page, Duration.between(begun, Instant.now()), groundwork);
-    address.ifPresent(known -> System.out.println("  people reach it at " + known));
+    address.ifPresent(known -> System.out.println("  public URL: " + known));
     metrics.ifPresent(
-        listenAddress ->
-            System.out.println("  its metrics are at " + listenAddress.url("/metrics")));
+        listenAddress -> System.out.println("  metrics URL: " + listenAddress.url("/metrics")));
   }
 
   private static void printReadyMessage(StartupProbe page, Duration taken, Bootstrap groundwork)
@@ -105,7 +104,7 @@ public final class Candour {
             + groundwork.home().folder());
     String signIns = page.demoUsers();
     if (!signIns.isEmpty()) {
-      System.out.println("  sign in at " + page.address() + " as one of these invented people:");
+      System.out.println("  sign in at " + page.address() + " as one of these demo users:");
       signIns.lines().forEach(line -> System.out.println("    " + line));
     }
     System.out.println("  stop it with Ctrl+C");

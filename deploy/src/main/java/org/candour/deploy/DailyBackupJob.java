@@ -70,7 +70,7 @@ final class DailyBackupJob implements AutoCloseable {
     try {
       backUpFor(LocalDate.now(ZoneId.systemDefault()));
     } catch (IOException | RuntimeException e) {
-      System.err.println("Today's backup was not made; it is tried again in half an hour: " + e);
+      System.err.println("Daily backup failed; retrying in 30 minutes: " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -89,7 +89,7 @@ final class DailyBackupJob implements AutoCloseable {
     if (process.waitFor() == 0) {
       new BackupRetention(home.resolve("backups"), DAY).retainNewest(kept);
     } else {
-      System.err.println("Today's backup is not as it should be. Earlier ones are kept.");
+      System.err.println("Daily backup did not pass verification. Earlier backups are retained.");
     }
   }
 

@@ -42,11 +42,11 @@ final class DemoMode {
     boolean wanted = settings.flag(NAME, real.isEmpty());
     if (wanted && real.isPresent()) {
       throw new StartupException(
-          "A demonstration lets anyone sign in as anyone, so it does not start while "
+          "Demo mode lets anyone sign in as any user, so it cannot start while "
               + real.get()
               + " is set. Remove "
               + NAME
-              + ", or start it without that.");
+              + ", or turn demo mode off.");
     }
     return wanted ? demoProperties(settings) : productionProperties(settings);
   }
@@ -60,8 +60,8 @@ final class DemoMode {
             .isPresent();
     if (!key || settings.find("mp.jwt.verify.issuer").isEmpty()) {
       throw new StartupException(
-          "This is not a demonstration, so people sign in with the accounts of their organisations."
-              + " Set mp.jwt.verify.issuer and mp.jwt.verify.publickey.location.");
+          "Outside demo mode, users sign in through an OIDC provider. Set"
+              + " mp.jwt.verify.issuer and mp.jwt.verify.publickey.location.");
     }
     requireCompleteOidcSettings(settings);
     return Map.of(NAME, "false");
@@ -97,8 +97,7 @@ final class DemoMode {
           OPERATORS,
           settings.find(OPERATORS).orElse("robin-ellis"));
     } catch (NoSuchAlgorithmException e) {
-      throw new StartupException(
-          "This Java has no RSA, which the demonstration's sign-in needs.", e);
+      throw new StartupException("RSA is not available in this JVM. Demo sign-in requires it.", e);
     }
   }
 }

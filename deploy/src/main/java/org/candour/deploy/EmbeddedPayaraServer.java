@@ -56,7 +56,8 @@ final class EmbeddedPayaraServer implements AutoCloseable {
       removePayaraShutdownHook();
       setListenerEnabled(true);
     } catch (ReflectiveOperationException | IOException e) {
-      throw new StartupException("The server does not listen: " + e.getMessage(), e);
+      throw new StartupException(
+          "The server could not open its HTTP listener: " + e.getMessage(), e);
     }
   }
 

@@ -19,7 +19,7 @@ public record Installation(Path folder) {
           Path.of(Installation.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       return in(jar.resolveSibling("."));
     } catch (URISyntaxException e) {
-      throw new StartupException("Candour cannot tell which folder it was started from.", e);
+      throw new StartupException("Cannot determine the installation directory.", e);
     }
   }
 
@@ -30,7 +30,7 @@ public record Installation(Path folder) {
       throw new StartupException(
           "The application is missing from "
               + installation.folder
-              + ". Keep candour.jar together with the folder lib beside it.");
+              + ". Keep candour.jar and its lib directory together.");
     }
     return installation;
   }

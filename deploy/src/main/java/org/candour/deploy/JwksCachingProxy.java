@@ -125,7 +125,8 @@ final class JwksCachingProxy implements AutoCloseable {
         cached = Optional.of(keys);
         nextFetch = keys.read().plus(keys.kept());
       } catch (IOException e) {
-        LOG.log(Level.WARNING, "The issuer's keys could not be read from " + issuer + ".", e);
+        LOG.log(
+            Level.WARNING, "Cannot fetch the issuer's signing keys (JWKS) from " + issuer + ".", e);
         Instant now = Instant.now();
         cached = cached.filter(old -> old.read().plus(MAX_STALE).isAfter(now));
         nextFetch = now.plus(RETRY_DELAY);
@@ -149,7 +150,7 @@ final class JwksCachingProxy implements AutoCloseable {
     try {
       HttpResponse<String> answer = asked.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       if (answer.statusCode() != OK || answer.body().isBlank()) {
-        throw new IOException("it answered " + answer.statusCode());
+        throw new IOException("HTTP status " + answer.statusCode());
       }
       Matcher age = MAX_AGE.matcher(answer.headers().firstValue("Cache-Control").orElse(""));
       Duration kept = age.find() ? Duration.ofSeconds(Long.parseLong(age.group(1))) : CACHE_TTL;
@@ -157,7 +158,7 @@ final class JwksCachingProxy implements AutoCloseable {
           answer.body(), Instant.now(), kept.compareTo(CACHE_TTL) > 0 ? CACHE_TTL : kept);
     } catch (ExecutionException | TimeoutException e) {
       asked.cancel(true);
-      throw new IOException("it does not answer", e);
+      throw new IOException("no response", e);
     }
   }
 

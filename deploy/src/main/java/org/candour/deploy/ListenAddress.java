@@ -48,14 +48,14 @@ record ListenAddress(String address, int port) {
             settings.port(METRICS + "port", 0));
     if (listenAddress.port == service.port) {
       throw new StartupException(
-          METRICS + "port must be another port than " + PORT + ", which people reach.");
+          METRICS + "port must differ from " + PORT + ", the application port.");
     }
     if (!listenAddress.isPrivate(settings.publicAddress().isPresent())) {
       throw new StartupException(
           METRICS
-              + "address must be 127.0.0.1 or, where a proxy stands in front"
-              + " (candour.address.public), one address of a private network. Anybody who reaches"
-              + " it can read the metrics. It is \""
+              + "address must be 127.0.0.1 or, behind a reverse proxy"
+              + " (candour.address.public), a private IP address, because the metrics"
+              + " endpoint has no authentication. It is \""
               + listenAddress.address
               + "\".");
     }
@@ -76,7 +76,8 @@ record ListenAddress(String address, int port) {
       boolean unique = ip instanceof Inet6Address && (ip.getAddress()[0] & 0xfe) == 0xfc;
       return ip.isLoopbackAddress() || (behindProxy && (ip.isSiteLocalAddress() || unique));
     } catch (UnknownHostException e) {
-      throw new StartupException(METRICS + "address is no address: " + address + ".", e);
+      throw new StartupException(
+          METRICS + "address is not a valid IP address: " + address + ".", e);
     }
   }
 
@@ -113,7 +114,7 @@ record ListenAddress(String address, int port) {
             + port
             + ": "
             + why.getMessage()
-            + ". Stop what uses it, or set "
+            + ". Stop the process that uses the port, or set "
             + setting
             + " to another port.",
         why);

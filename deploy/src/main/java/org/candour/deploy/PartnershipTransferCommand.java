@@ -43,8 +43,7 @@ final class PartnershipTransferCommand {
     boolean exports = arguments.get(0).equals(EXPORT);
     if (arguments.size() != (exports ? 3 : 2)) {
       System.err.println(
-          "Write it as: java -jar candour.jar "
-              + (exports ? "export PARTNERSHIP FILE" : "import FILE"));
+          "Usage: java -jar candour.jar " + (exports ? "export PARTNERSHIP FILE" : "import FILE"));
       return EXIT_FAILURE;
     }
     try {
@@ -53,7 +52,7 @@ final class PartnershipTransferCommand {
     } catch (StartupException e) {
       System.err.println("Nothing was done. " + e.getMessage());
     } catch (ApplicationToolException | IOException e) {
-      System.err.println("Nothing was done, for a reason that is not known: " + e);
+      System.err.println("Nothing was done. Unexpected error: " + e);
     }
     return EXIT_FAILURE;
   }
@@ -74,7 +73,7 @@ final class PartnershipTransferCommand {
     }
     if (exports && !Files.isDirectory(folder)) {
       throw new StartupException(
-          "There is no home at " + folder + ". Set candour.home, or candour.db.url.");
+          "No data directory at " + folder + ". Set candour.home, or candour.db.url.");
     }
     try (DataDirectory home = DataDirectory.acquire(folder);
         MigratedDatabase storage = MigratedDatabase.open(settings, installation, home)) {

@@ -27,12 +27,9 @@ final class PolicyFilesCommand {
     } catch (StartupException e) {
       System.err.println(e.getMessage());
     } catch (ApplicationToolException e) {
-      System.err.println(
-          "It could not be done, by a fault of this program and not of yours. Please report it with"
-              + " this: "
-              + e.getCause());
+      System.err.println("Internal error. Please report it with these details: " + e.getCause());
     } catch (IOException e) {
-      System.err.println("It could not be done, for a reason that is not known: " + e);
+      System.err.println("Unexpected error: " + e);
     }
     return EXIT_FAILURE;
   }

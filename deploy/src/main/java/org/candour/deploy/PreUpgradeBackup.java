@@ -43,10 +43,12 @@ record PreUpgradeBackup(LauncherSettings settings, Path home, int kept) {
    */
   void save(String schema, DatabaseLogin owner, ApplicationTools tools)
       throws StartupException, IOException {
-    System.out.println("An earlier release left this database, at version " + schema + ".");
+    System.out.println(
+        "The database is from an earlier release, at schema version " + schema + ".");
     if (kept == 0) {
       System.out.println(
-          "It is brought up to date now, and not saved before. The way back is your own backup.");
+          "Migrating the schema without a pre-upgrade backup. To roll back,"
+              + " restore your own backup.");
       return;
     }
     Path all = home.resolve("backups");
@@ -62,10 +64,9 @@ record PreUpgradeBackup(LauncherSettings settings, Path home, int kept) {
     if (exitCode == BackupCommand.EXIT_FAILURE || new DiskSpace(home).isFull()) {
       BackupRetention.remove(copy);
       throw new StartupException(
-          "Before an upgrade the data is saved, and that could not be done, so nothing was changed."
-              + " Make room for it in "
+          "The pre-upgrade backup failed, so nothing was changed. Free disk space in "
               + all
-              + ". Or back it up yourself with the release that you had, and set "
+              + ". Alternatively, take a backup with the previous release and set "
               + KEPT
               + " to 0.");
     }

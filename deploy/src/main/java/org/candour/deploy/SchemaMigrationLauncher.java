@@ -33,7 +33,7 @@ final class SchemaMigrationLauncher {
     try {
       return ApplicationBridge.call(installation, tools -> migrate(tools, owner, runtime, before));
     } catch (ApplicationToolException e) {
-      throw new StartupException("The database's schema is not up to date: " + e.reason(), e);
+      throw new StartupException("Schema migration failed: " + e.reason(), e);
     } catch (IOException e) {
       throw new StartupException(
           "The migrations in "

@@ -18,7 +18,7 @@ final class ShutdownHooks {
       try {
         part.close();
       } catch (Exception e) {
-        System.err.println("Not stopped in good order: " + e); // carry on stopping the rest
+        System.err.println("Error during shutdown: " + e); // carry on stopping the rest
       }
     }
   }

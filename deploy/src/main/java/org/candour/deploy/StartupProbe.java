@@ -30,7 +30,7 @@ final class StartupProbe {
     int status = get(address).statusCode();
     if (status != 200) {
       throw new StartupException(
-          "The application did not start: its sign-in page answers " + status + ".");
+          "The application did not start: the sign-in page returned HTTP " + status + ".");
     }
   }
 
@@ -46,10 +46,10 @@ final class StartupProbe {
       return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
     } catch (IOException e) {
       throw new StartupException(
-          "The application did not start: its sign-in page does not answer.", e);
+          "The application did not start: the sign-in page does not respond.", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StartupException("Stopped while the application was starting.", e);
+      throw new StartupException("Interrupted while the application was starting.", e);
     }
   }
 }

@@ -15,11 +15,11 @@ final class UnknownCommand {
       Set.of("check", "examples", "compare", "try", "propose");
   private static final String USAGE =
       """
-      Behind “java -jar candour.jar” write nothing, to start the service, or one of these:
-        policy             look at a policy that is kept in files
-        export, import     move one partnership
-        backup, restore    keep all that there is, or bring it back
-        verify             check the record
+      Usage: java -jar candour.jar [COMMAND]. With no command, starts the service.
+        policy             validate, test and propose policy files
+        export, import     move one partnership between installations
+        backup, restore    back up or restore the whole installation
+        verify             verify the audit trail
       """;
 
   private UnknownCommand() {}
@@ -42,9 +42,9 @@ final class UnknownCommand {
     }
     return Optional.of(
         POLICY_SUBCOMMANDS.contains(first)
-            ? "Nothing was done. Write it as: java -jar candour.jar policy "
+            ? "Nothing was done. Usage: java -jar candour.jar policy "
                 + String.join(" ", arguments)
                 + "\n"
-            : "Nothing was done. There is no command “" + first + "”.\n" + USAGE);
+            : "Nothing was done. Unknown command “" + first + "”.\n" + USAGE);
   }
 }

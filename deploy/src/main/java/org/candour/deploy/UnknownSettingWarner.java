@@ -24,9 +24,9 @@ final class UnknownSettingWarner {
   static void warn(LauncherSettings settings) {
     for (String name : settings.unknown()) {
       System.err.println(
-          "There is no setting "
+          "Unknown setting "
               + name
-              + ", so nothing goes by it."
+              + " is ignored."
               + suggest(name).map(suggestion -> " Did you mean " + suggestion + "?").orElse(""));
     }
   }

@@ -39,9 +39,9 @@ final class VerifyCommand {
           ? check.verifyFiles(arguments)
           : check.verifyPartnerships(arguments);
     } catch (StartupException e) {
-      System.err.println("The record was not checked. " + e.getMessage());
+      System.err.println("The audit trail was not verified. " + e.getMessage());
     } catch (ApplicationToolException | IOException e) {
-      System.err.println("The record was not checked, for a reason that is not known: " + e);
+      System.err.println("The audit trail was not verified. Unexpected error: " + e);
     }
     return EXIT_NOT_CHECKED;
   }
@@ -71,7 +71,7 @@ final class VerifyCommand {
     }
     if (!Files.isDirectory(folder)) {
       throw new StartupException(
-          "There is no home at " + folder + ". Set candour.home, or candour.db.url.");
+          "No data directory at " + folder + ". Set candour.home, or candour.db.url.");
     }
     try (DataDirectory home = DataDirectory.acquire(folder);
         MigratedDatabase storage = MigratedDatabase.open(settings, installation, home)) {

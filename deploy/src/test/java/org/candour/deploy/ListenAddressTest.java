@@ -48,7 +48,7 @@ class ListenAddressTest {
 
   @Test
   void never_on_the_same_listener_as_the_pages() {
-    assertRefused("another port than candour.port", "METRICS_PORT", "8080");
+    assertRefused("must differ from candour.port", "METRICS_PORT", "8080");
   }
 
   @ParameterizedTest

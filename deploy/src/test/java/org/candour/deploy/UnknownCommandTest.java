@@ -14,7 +14,7 @@ class UnknownCommandTest {
   @DisplayName("starts no service and lists the available commands")
   void misspelt() {
     String message = UnknownCommand.messageFor(List.of("exprot", "kent", "kent.zip")).orElseThrow();
-    assertTrue(message.startsWith("Nothing was done. There is no command “exprot”."), message);
+    assertTrue(message.startsWith("Nothing was done. Unknown command “exprot”."), message);
     assertTrue(message.contains("export, import"), message);
   }
 
@@ -22,8 +22,7 @@ class UnknownCommandTest {
   @DisplayName("suggests the full command line if only “policy” is missing")
   void ofAPolicy() {
     assertEquals(
-        Optional.of(
-            "Nothing was done. Write it as: java -jar candour.jar policy check ours.yaml\n"),
+        Optional.of("Nothing was done. Usage: java -jar candour.jar policy check ours.yaml\n"),
         UnknownCommand.messageFor(List.of("check", "ours.yaml")));
   }
 

@@ -53,7 +53,7 @@ class UpgradeIT {
     Path backups = home.resolve("backups");
     Files.writeString(backups, "a file where the folder would be");
     StartupException refused = assertThrows(StartupException.class, this::start);
-    assertTrue(refused.getMessage().contains("Make room for it in " + backups.toRealPath()));
+    assertTrue(refused.getMessage().contains("Free disk space in " + backups.toRealPath()));
     Files.delete(backups);
     assertEquals(before, on(home, UpgradeIT::contents), "nothing was changed");
 

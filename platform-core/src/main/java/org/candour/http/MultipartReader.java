@@ -50,7 +50,7 @@ public final class MultipartReader {
 
   MultipartReader(InputStream in, String boundary, long most) throws IOException {
     if (boundary.isEmpty() || boundary.length() > MAX_BOUNDARY_LENGTH) {
-      throw new IOException("a form with files needs a boundary");
+      throw new IOException("Multipart request has no boundary");
     }
     this.in = in;
     this.remainingBytes = most;
@@ -87,7 +87,7 @@ public final class MultipartReader {
     int end = endOfHeaders();
     while (end < 0) {
       if (to - from > MAX_HEADER_BYTES) {
-        throw new IOException("the head of a part is too long");
+        throw new IOException("Multipart headers are too long");
       }
       fill();
       end = endOfHeaders();

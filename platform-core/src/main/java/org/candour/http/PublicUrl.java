@@ -67,7 +67,7 @@ public record PublicUrl(Optional<URI> origin) {
   private static URI parse(String url) {
     if (!HTTPS_ORIGIN.matcher(url).matches() && !LOCALHOST_ORIGIN.matcher(url).matches()) {
       throw new IllegalArgumentException(
-          SETTING + " must be an address such as https://candour.example.org, without a path.");
+          SETTING + " must be a URL such as https://candour.example.org, without a path.");
     }
     return URI.create(url.replaceAll("/$", "").toLowerCase(Locale.ROOT));
   }

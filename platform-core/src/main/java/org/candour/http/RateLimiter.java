@@ -126,7 +126,7 @@ public class RateLimiter {
             return applicable;
           });
     } catch (WriteConflictException | DatabaseUnavailableException e) {
-      LOG.log(Level.FINE, "it counts, though it was for nothing", e); // the response is unaffected
+      LOG.log(Level.FINE, "Cannot refund a rate limit token", e); // the response is unaffected
     }
   }
 }

@@ -71,7 +71,7 @@ public final class AuditTrailCheckCommand {
       }
       return worst;
     } catch (SQLException | IOException | UncheckedIOException | IllegalStateException e) {
-      to.println("The record could not be checked: " + e.getMessage());
+      to.println("The audit trail could not be verified: " + e.getMessage());
       return Verify.UNCHECKED;
     }
   }

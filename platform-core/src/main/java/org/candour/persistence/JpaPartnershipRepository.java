@@ -115,7 +115,7 @@ record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Partnersh
     Map<String, Object> key = Map.of("p", partnership.value(), "version", version);
     if (rows.list(query, Long.class, key).get(0) > 0) {
       throw new IllegalArgumentException(
-          what + " version " + version + " of " + partnership + " is already in store");
+          what + " version " + version + " of " + partnership + " is already stored");
     }
   }
 }

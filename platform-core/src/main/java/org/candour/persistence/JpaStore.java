@@ -87,7 +87,7 @@ public class JpaStore implements Store {
     Connection connection = em.unwrap(Connection.class);
     try {
       if (connection.getAutoCommit()) {
-        throw new IllegalStateException("the connection is in no transaction");
+        throw new IllegalStateException("No active transaction on this connection");
       }
       if (queryTimeout.isPresent()) { // applies until the connection returns to the pool
         connection.setNetworkTimeout(Runnable::run, (int) queryTimeout.get().toMillis());
@@ -105,7 +105,7 @@ public class JpaStore implements Store {
       }
     } catch (RuntimeException gone) {
       // the database rolls back a lost connection's work, and the cause is already known
-      LOG.log(Level.FINE, "a transaction could not be undone", gone);
+      LOG.log(Level.FINE, "Rollback failed", gone);
     } finally {
       em.close();
     }

@@ -19,7 +19,7 @@ record RuntimeUserProvisioner(Connection owner, String address, String user, Str
   RuntimeUserProvisioner {
     if (!user.matches("[A-Za-z0-9_-]{1,32}")) {
       throw new IllegalStateException(
-          "The runtime user's name may hold letters, digits, - and _: " + user);
+          "The runtime user's name may contain only letters, digits, - and _: " + user);
     }
   }
 
@@ -74,9 +74,9 @@ record RuntimeUserProvisioner(Connection owner, String address, String user, Str
       throw new IllegalStateException(
           "The runtime user "
               + user
-              + " cannot sign in ("
+              + " cannot log in ("
               + unknown.getMessage()
-              + "), and the owner may not make it ("
+              + "), and the owner account cannot create it ("
               + e.getMessage()
               + "). As an administrator, create the user with its password, grant it nothing, and"
               + " start again.",
@@ -107,7 +107,7 @@ record RuntimeUserProvisioner(Connection owner, String address, String user, Str
       throw new IllegalStateException(
           "The runtime user "
               + user
-              + " has rights on the whole database or server "
+              + " has database-wide or global privileges "
               + wide
               + ", which would let it change the journal. Revoke them, then start again.");
     }

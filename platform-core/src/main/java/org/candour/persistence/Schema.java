@@ -69,12 +69,12 @@ public final class Schema {
       }
       if (new SqlRestoreRepository(new Sql(owner)).hasInterruptedRestore()) {
         throw new IllegalStateException(
-            "Restoring a backup into this database was cut off. Run that command again.");
+            "A restore into this database was interrupted. Run the restore command again.");
       }
       new RuntimeUserProvisioner(owner, address, runtimeUser, runtimePassword).provision();
     } catch (SQLException e) {
       throw new IllegalStateException(
-          "The database could not be brought up as " + ownerUser + ": " + e.getMessage(), e);
+          "Cannot migrate the database schema as " + ownerUser + ": " + e.getMessage(), e);
     }
   }
 

@@ -46,8 +46,8 @@ final class SchemaMigrationLock {
     while (!tryLock(owner)) {
       if (Instant.now().isAfter(deadline)) {
         throw new IllegalStateException(
-            "Another node has been bringing the database up to date for 10 minutes. If none is,"
-                + " one was stopped in the middle of it: remove the table "
+            "Another node has held the schema migration lock for 10 minutes. If no"
+                + " node is migrating, one was stopped mid-migration: drop the table "
                 + TABLE
                 + ", and start again.");
       }

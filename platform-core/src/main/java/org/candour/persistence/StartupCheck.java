@@ -58,10 +58,9 @@ public final class StartupCheck {
     return apart.compareTo(MAX_CLOCK_SKEW) < 0
         ? Optional.empty()
         : Optional.of(
-            "The clocks of this computer and of the database are "
+            "The clocks of this host and the database are "
                 + apart.toSeconds()
-                + " seconds apart. What is recorded gets the time of this computer. Set both"
-                + " right.");
+                + " seconds apart. Entries are timestamped by this host. Synchronise both clocks.");
   }
 
   /**
@@ -80,10 +79,10 @@ public final class StartupCheck {
         .filter(newest -> newest.isAfter(now.plus(MAX_CLOCK_SKEW)))
         .map(
             newest ->
-                "The record was signed on "
+                "The audit trail was signed on "
                     + LondonTime.format(newest)
-                    + ", which is yet to come by the clock of this computer. Set it right before"
-                    + " anybody works.");
+                    + ", which is in the future by this host's clock. Correct the clock before"
+                    + " users start work.");
   }
 
   private Optional<String> checkFileKey(FileKeys keys) {
@@ -102,7 +101,7 @@ public final class StartupCheck {
         .findFirst()
         .map(
             closed ->
-                "The newest attached file does not open by the key in candour.files.key. Stop the"
-                    + " service, and put back your copy of the key.");
+                "The newest attachment cannot be decrypted with the key in"
+                    + " candour.files.key. Stop the service and restore the key from your copy.");
   }
 }

@@ -26,7 +26,7 @@ final class TimestampRoundTripCheck {
     Instant read = store.withSql(TimestampRoundTripCheck::read);
     if (!written.equals(COLUMN) || !read.equals(INSTANT)) {
       throw new IllegalStateException(
-          "This database address does not keep instants as they are ("
+          "This JDBC URL does not preserve timestamps ("
               + INSTANT
               + " is written as "
               + written

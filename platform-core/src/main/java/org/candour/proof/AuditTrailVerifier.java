@@ -71,8 +71,9 @@ public final class AuditTrailVerifier {
         explained.add(why.get().describe(lost));
       } else if (outside.justRestored()) {
         explained.add(
-            "The database was restored from a backup, and the service was not started since. Start"
-                + " it and check again: then the record says which signed heads were lost.");
+            "The database was restored from a backup, and the service has not been"
+                + " started since. Start it and verify again: the audit trail will then"
+                + " record which signed heads were lost.");
         return;
       } else {
         faults.add(0, heads.externalMismatch(lost));
@@ -112,7 +113,7 @@ public final class AuditTrailVerifier {
         .ifPresent(
             signedTreeHead ->
                 found.add(
-                    "The newest signed head that holds is number "
+                    "The newest valid signed head is number "
                         + signedTreeHead.head().counter()
                         + " of "
                         + VerificationText.timestamp(signedTreeHead.head().made())
@@ -128,12 +129,12 @@ public final class AuditTrailVerifier {
       notes.add(
           VerificationText.count(unsigned, "entry")
               + (unsigned == 1 ? " is" : " are")
-              + " in no signed head yet.");
+              + " not yet covered by a signed head.");
     }
     if (!outside.isAvailable()) {
       notes.add(
-          "The heads were not compared with a copy outside the database, so whoever holds the"
-              + " signing key could have written all of them anew.");
+          "The heads were not compared with a copy outside the database, so anyone"
+              + " with the signing key could have rewritten all of them.");
     } else if (heads.count() > outside.lastCounter()) {
       notes.add(
           "Outside the database there are heads up to "
@@ -158,7 +159,7 @@ public final class AuditTrailVerifier {
         if (text == null) {
           addViolation(textViolation(leaf, "is missing, and was signed."));
         } else if (!text.leaf().hash().equals(leaf.hash())) {
-          addViolation(textViolation(leaf, "is another text than was signed."));
+          addViolation(textViolation(leaf, "differs from the text that was signed."));
         }
       }
     }
@@ -208,7 +209,7 @@ public final class AuditTrailVerifier {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while reading", e);
     } catch (ExecutionException e) {
-      throw new IllegalStateException("the record could not be read: " + e.getCause(), e);
+      throw new IllegalStateException("Cannot read the audit trail: " + e.getCause(), e);
     }
   }
 

@@ -109,18 +109,19 @@ public final class ExportArchive {
         byte[] content = in.readNBytes((int) Math.min(Integer.MAX_VALUE - 16L, left));
         left -= content.length;
         if (left <= 0 || in.read() >= 0) {
-          throw new IllegalArgumentException("The file unpacks to more than any export holds.");
+          throw new IllegalArgumentException(
+              "The file exceeds the maximum unpacked size of an export.");
         }
         if (files.put(entry.getName(), ByteString.of(content)) != null) {
           throw new IllegalArgumentException(
-              "The file holds two files of the name " + entry.getName() + ".");
+              "The file contains two entries named " + entry.getName() + ".");
         }
       }
     } catch (IOException e) {
-      throw new IllegalArgumentException("The file is no whole zip file.", e);
+      throw new IllegalArgumentException("The zip file is incomplete.", e);
     }
     if (files.isEmpty()) {
-      throw new IllegalArgumentException("The file is no zip file, or an empty one.");
+      throw new IllegalArgumentException("The file is not a zip file, or is empty.");
     }
     return new ExportArchive(files);
   }

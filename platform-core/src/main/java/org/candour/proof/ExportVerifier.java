@@ -112,7 +112,7 @@ public final class ExportVerifier {
       throw new IllegalArgumentException(
           "its format is "
               + about.text("format")
-              + ", and this checks format "
+              + ", and this verifier supports format "
               + ExportArchive.FORMAT);
     }
     rows = ExportedRows.of(export);
@@ -143,7 +143,7 @@ public final class ExportVerifier {
             "The file " + file.getKey(),
             0,
             expectedHash == null
-                ? "it was put in afterwards."
+                ? "it was added after the export."
                 : "it was changed after the export.");
       }
     }
@@ -152,7 +152,7 @@ public final class ExportVerifier {
         .forEach(
             name ->
                 addViolation(
-                    IntegrityViolation.Kind.FILE, "The file " + name, 0, "it was taken out."));
+                    IntegrityViolation.Kind.FILE, "The file " + name, 0, "it was removed."));
     String[] signature = export.requiredFile(ExportArchive.SIGNATURE).utf8().strip().split(" ", 2);
     boolean signed =
         signature.length == 2
@@ -168,7 +168,7 @@ public final class ExportVerifier {
           IntegrityViolation.Kind.SIGNATURE,
           "The list of files",
           0,
-          "it is not signed by a key that stands in the file.");
+          "it is not signed by a key included in the file.");
     } else if (faults.isEmpty()) {
       checkKeyTrusted(signature[0], "The list of files");
       found("Every file is as it was exported, and the list of them is signed.");
@@ -187,7 +187,7 @@ public final class ExportVerifier {
           IntegrityViolation.Kind.SIGNATURE,
           what,
           0,
-          "it is signed by key " + key + ", which is none of those that you trust.");
+          "it is signed by key " + key + ", which is not one of your trusted keys.");
     }
   }
 
@@ -214,16 +214,17 @@ public final class ExportVerifier {
           IntegrityViolation.Kind.SIGNATURE,
           "The signed head",
           0,
-          "its signature does not hold under a key that stands in the file.");
+          "its signature is not valid for any key included in the file.");
     }
     if (!head.partnership().equals(about.text("partnership"))) {
       addViolation(
-          IntegrityViolation.Kind.HEAD, "The signed head", 0, "it is one of another partnership.");
+          IntegrityViolation.Kind.HEAD, "The signed head", 0, "it belongs to another partnership.");
     }
     checkKeyTrusted(head.key(), "The signed head");
     if (outside.wasLost(signed)) {
       addNote(
-          "The database was restored from a backup since, in which this signed head was not yet.");
+          "The database has since been restored from a backup that predates this"
+              + " signed head.");
     } else {
       outside
           .describeMismatch(signed)
@@ -250,8 +251,8 @@ public final class ExportVerifier {
       addNote(
           "The key is the one in the file. Compare its id, "
               + head.key()
-              + ", with what the service publishes at /api/record/keys, or name a file of keys that"
-              + " you have from there: without that, anybody could have made file and key.");
+              + ", with the keys published at /api/record/keys, or pass a copy of those"
+              + " with --keys. Otherwise anyone could have created both file and key.");
     }
     if (outside.head(head.counter()).isPresent() || outside.wasLost(signed)) {
       found("It is the same as in your copy of the heads.");

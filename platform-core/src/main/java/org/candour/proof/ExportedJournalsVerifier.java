@@ -73,7 +73,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
         journal.displayName()
             + ": the chain of "
             + VerificationText.count(check.entries(), "entry")
-            + " holds from the first to the last and ends as signed; "
+            + " is unbroken and ends as signed; "
             + VerificationText.count(check.values(), "personal value")
             + " fit"
             + (check.values() == 1 ? "s" : "")
@@ -85,9 +85,9 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
       export.addNote(
           VerificationText.count(withheld, "entry")
               + (withheld == 1 ? " is" : " are")
-              + " given by hash only: whoever made the export might not see "
+              + " given by hash only: the exporting user was not allowed to see "
               + (withheld == 1 ? "it" : "them")
-              + ", or the decision does not rest on "
+              + ", or the decision does not depend on "
               + (withheld == 1 ? "it" : "them")
               + ".");
     }
@@ -117,7 +117,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
             IntegrityViolation.Kind.CHANGED,
             journal.entryName(row.place()),
             row.place(),
-            "its bytes are not those that were written.");
+            "its content was changed.");
       }
       boolean signedToo =
           leaf.isPresent()
@@ -139,7 +139,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
     if (faults() == before) {
       export.found(
           VerificationText.count(lines.size(), "entry")
-              + " of a body's journal, on which decisions rest, "
+              + " of a body's journal, on which decisions depend, "
               + (lines.size() == 1 ? "is" : "are")
               + " as signed.");
     }
@@ -175,7 +175,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
                     IntegrityViolation.Kind.TEXT,
                     "The file " + name,
                     0,
-                    "it is missing, and an entry was judged by it."));
+                    "it is missing, and an entry was validated against it."));
   }
 
   private void addIfMissing(Set<String> missing, String folder, String version) {
@@ -210,7 +210,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
           IntegrityViolation.Kind.MISSING,
           journal.entryName(row.place()),
           row.place(),
-          "it rests on a meeting at entry "
+          "it depends on a meeting at entry "
               + sitting.text("place")
               + " of the body's journal, which is not in the file as it was copied.");
       return;
@@ -229,11 +229,11 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
     if (withoutArrival.isEmpty()) {
       export.found(
           journal.entryName(row.place())
-              + ": the attendance it rests on ("
+              + ": the attendance it depends on ("
               + VerificationText.count(sitting.field("present").items().size(), "seat")
               + ", "
               + VerificationText.count(sitting.field("votes").items().size(), "vote")
-              + ") is of people whose arrival stands in the body's journal.");
+              + ") matches the arrivals recorded in the body's journal.");
     } else {
       export.addViolation(
           IntegrityViolation.Kind.MISSING,

@@ -144,8 +144,10 @@ public final class ExternalHeadStore {
     return head(counter)
         .map(
             signedTreeHead ->
-                signedTreeHead.equals(signed) ? "" : "is another one than outside the database")
-        .or(() -> Optional.of("is missing outside the database, where later ones are"))
+                signedTreeHead.equals(signed) ? "" : "differs from the copy outside the database")
+        .or(
+            () ->
+                Optional.of("is missing from the copy outside the database, which has later heads"))
         .filter(says -> !says.isEmpty());
   }
 }

@@ -35,7 +35,7 @@ public record JournalIdentity(
   private String genericName() {
     return switch (kind) {
       case PARTNERSHIP -> "The journal of the partnership itself";
-      case REFUSALS -> "The chain of what was refused";
+      case REFUSALS -> "The chain of refusals";
       default -> "The journal of the " + kind + " " + id;
     };
   }

@@ -52,7 +52,7 @@ final class JournalVerifier {
     if (row.place() != place) {
       addViolation(
           IntegrityViolation.Kind.MISSING,
-          "is missing; the next one there is is entry " + row.place() + ".");
+          "is missing; the next one present is entry " + row.place() + ".");
       return;
     }
     if (!row.previous().equals(previous)) {
@@ -62,11 +62,11 @@ final class JournalVerifier {
               ? "does not begin the journal as a first entry does."
               : "does not follow entry "
                   + (place - 1)
-                  + ": it was written after another entry than the one that stands there.");
+                  + ": its previous hash does not match that entry.");
       return;
     }
     if (!row.hashMatches(partnership, place)) {
-      addViolation(IntegrityViolation.Kind.CHANGED, "its bytes are not those that were written.");
+      addViolation(IntegrityViolation.Kind.CHANGED, "its content was changed.");
       return;
     }
     row.content().ifPresent(content -> checkContent(row, content, values));
@@ -81,7 +81,7 @@ final class JournalVerifier {
       parsedEntry = ParsedEntry.withoutVerdict(content);
       checkColumns(row, parsedEntry);
     } catch (RuntimeException e) {
-      addViolation(IntegrityViolation.Kind.CHANGED, "its bytes cannot be read as an entry.");
+      addViolation(IntegrityViolation.Kind.CHANGED, "its content cannot be parsed as an entry.");
       return;
     }
     checkReference(parsedEntry);
@@ -130,7 +130,7 @@ final class JournalVerifier {
       addViolation(
           IntegrityViolation.Kind.VALUE_STRANGE,
           VerificationText.count(byId.size(), "personal value")
-              + " beside it that it says nothing of.");
+              + " stored with it that it does not refer to.");
     }
   }
 
@@ -138,7 +138,7 @@ final class JournalVerifier {
     if (value == null) {
       addViolation(
           IntegrityViolation.Kind.VALUE_MISSING,
-          "a personal value that it commits to is gone, and nothing says that it was erased.");
+          "a personal value that it commits to is missing, and no erasure is recorded.");
     } else if (value.erased().isPresent()) {
       tombstones.put(id, place);
       erased++;
@@ -148,12 +148,12 @@ final class JournalVerifier {
       if (!actual.equals(commitment)) {
         addViolation(
             IntegrityViolation.Kind.VALUE_CHANGED,
-            "a personal value beside it is not the one that it commits to.");
+            "a personal value stored with it does not match its hash.");
       }
     } else if (!value.withheld()) {
       addViolation(
           IntegrityViolation.Kind.VALUE_MISSING,
-          "a personal value that it commits to is empty, and nothing says that it was erased.");
+          "a personal value that it commits to is empty, and no erasure is recorded.");
     }
   }
 
@@ -173,11 +173,11 @@ final class JournalVerifier {
                 IntegrityViolation.Kind.REWRITTEN,
                 journal.entryName(signedUpTo + 1),
                 signedUpTo + 1,
-                "the chain holds, but "
+                "the chain is consistent, but "
                     + signed.describeHead()
-                    + " holds another: "
+                    + " covers a different one: "
                     + from
-                    + " was written anew after it was signed."));
+                    + " was rewritten after it was signed."));
         broken = true;
         return;
       }
@@ -215,7 +215,7 @@ final class JournalVerifier {
             (place == 0 ? "the journal is empty" : "the journal ends at entry " + place)
                 + ", and "
                 + last.describeHead()
-                + " holds "
+                + " covers "
                 + last.leaf().place()
                 + ": the last "
                 + VerificationText.count(gone, "entry")
@@ -232,7 +232,8 @@ final class JournalVerifier {
                     IntegrityViolation.Kind.ERASED_UNRECORDED,
                     journal.entryName(at),
                     at,
-                    "a personal value beside it was erased, and no entry says by whom and why."));
+                    "a personal value stored with it was erased, and no entry records by"
+                        + " whom and why."));
           }
         });
     erasedOnRecord.stream()
@@ -245,7 +246,7 @@ final class JournalVerifier {
                         IntegrityViolation.Kind.NOT_ERASED,
                         journal.entryName(presentValues.getOrDefault(id, 0L)),
                         presentValues.getOrDefault(id, 0L),
-                        "a personal value that was erased stands beside it.")));
+                        "a personal value that was erased is still stored with it.")));
   }
 
   /** Returns the database restores recorded in the journal that the service signed at the time. */

@@ -63,7 +63,7 @@ public record MerkleLeaf(Kind kind, String id, long place, ByteString hash, Byte
   public static MerkleLeaf parse(String line) {
     Matcher matcher = LINE.matcher(line);
     if (!matcher.matches()) {
-      throw new IllegalArgumentException("no leaf of format 1: " + line);
+      throw new IllegalArgumentException("not a format 1 Merkle leaf: " + line);
     }
     return new MerkleLeaf(
         Kind.of(matcher.group(1)),

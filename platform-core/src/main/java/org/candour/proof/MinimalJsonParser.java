@@ -75,7 +75,7 @@ final class MinimalJsonParser {
   }
 
   private IllegalArgumentException syntaxError() {
-    return new IllegalArgumentException("no JSON at character " + (position + 1));
+    return new IllegalArgumentException("invalid JSON at character " + (position + 1));
   }
 
   private void skipWhitespace() {

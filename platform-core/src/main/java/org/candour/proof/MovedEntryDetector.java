@@ -50,11 +50,11 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
                 fault,
                 swapped
                     ? "it and entry " + from + " were swapped."
-                    : "what stands here was written as entry "
+                    : "this entry was written as entry "
                         + from
                         + (from < row.place()
-                            ? ": an entry was put in before it."
-                            : ": an entry before it was taken out.")));
+                            ? ": an entry was inserted before it."
+                            : ": an entry before it was removed.")));
       }
     }
     return Optional.empty();

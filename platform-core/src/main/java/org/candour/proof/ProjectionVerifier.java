@@ -50,7 +50,7 @@ final class ProjectionVerifier {
         .forEach(
             (id, words) -> {
               if (!listed.containsKey(id)) {
-                checkAppointments(words + " is said by the journal, and is not listed.");
+                checkAppointments(words + " is in the journal, and is not listed.");
               }
             });
   }
@@ -101,7 +101,7 @@ final class ProjectionVerifier {
                                   0,
                                   "number "
                                       + number
-                                      + " stands in a reference, and was never given.")));
+                                      + " is used in a reference, and was never allocated.")));
             });
   }
 }

@@ -26,7 +26,7 @@ public record SignedTreeHead(TreeHead head, ByteString signature) {
       int end = sign < 0 ? -1 : file.indexOf("\n\n", sign + 1);
       if (end < 0) {
         throw new IllegalArgumentException(
-            "after head " + heads.size() + " something follows that is no whole signed head");
+            "after head " + heads.size() + " there is an incomplete or malformed signed head");
       }
       TreeHead head = TreeHead.parse(file.substring(at, sign + 1));
       String signature = file.substring(sign + 1 + SIGNATURE.length(), end);

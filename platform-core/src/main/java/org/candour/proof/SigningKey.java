@@ -37,7 +37,7 @@ public final class SigningKey {
       return new SigningKey(
           pair.getPrivate(), VerificationKey.of(ByteString.of(pair.getPublic().getEncoded())));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java 17 has Ed25519", e);
+      throw new IllegalStateException("Ed25519 is not available in this JVM", e);
     }
   }
 
@@ -51,7 +51,7 @@ public final class SigningKey {
     int to = pem.indexOf(PEM_FOOTER);
     if (from < 0 || to < from) {
       throw new IllegalArgumentException(
-          "It holds no private key in PKCS #8 (“" + PEM_HEADER + "”).");
+          "It contains no PKCS #8 private key (“" + PEM_HEADER + "”).");
     }
     try {
       byte[] encoded =
@@ -60,7 +60,7 @@ public final class SigningKey {
           KeyFactory.getInstance(ED25519).generatePrivate(new PKCS8EncodedKeySpec(encoded));
       return new SigningKey(key, VerificationKey.of(derivePublicKey(encoded)));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new IllegalArgumentException("It holds a private key that is no Ed25519 key.", e);
+      throw new IllegalArgumentException("Its private key is not an Ed25519 key.", e);
     }
   }
 
@@ -121,7 +121,7 @@ public final class SigningKey {
       signature.update(content.raw());
       return ByteString.of(signature.sign());
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the key does not sign", e);
+      throw new IllegalStateException("Signing failed", e);
     }
   }
 

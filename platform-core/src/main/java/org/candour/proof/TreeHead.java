@@ -68,7 +68,7 @@ public record TreeHead(
   public static TreeHead parse(String text) {
     String[] lines = text.split("\n", -1);
     if (lines.length != NAMES.size() + 2 || !lines[0].equals(FORMAT_LINE)) {
-      throw new IllegalArgumentException("no signed head of format 1");
+      throw new IllegalArgumentException("not a format 1 signed head");
     }
     String[] values = new String[NAMES.size()];
     for (int i = 0; i < values.length; i++) {
@@ -80,7 +80,7 @@ public record TreeHead(
     }
     TreeHead head = of(values);
     if (!head.text().equals(text)) {
-      throw new IllegalArgumentException("not written as a signed head is written");
+      throw new IllegalArgumentException("signed head is not in canonical form");
     }
     return head;
   }
@@ -97,14 +97,14 @@ public record TreeHead(
           hash(values[6]),
           values[7]);
     } catch (DateTimeException e) {
-      throw new IllegalArgumentException(values[2] + " is no moment", e);
+      throw new IllegalArgumentException(values[2] + " is not a timestamp", e);
     }
   }
 
   private static ByteString hash(String digits) {
     Matcher matcher = HASH.matcher(digits);
     if (!matcher.matches()) {
-      throw new IllegalArgumentException(digits + " is no SHA-256 in hexadecimal digits");
+      throw new IllegalArgumentException(digits + " is not a hexadecimal SHA-256 hash");
     }
     return ByteString.hex(digits);
   }

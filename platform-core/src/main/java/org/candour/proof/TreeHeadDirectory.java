@@ -205,7 +205,7 @@ public final class TreeHeadDirectory {
                 + counter
                 + " of "
                 + partnership
-                + " stands outside the database, and not in it";
+                + " exists outside the database, but not in it";
         from = after.lastRestoredCounter().orElseThrow(() -> new IllegalStateException(says));
       }
       write(channel, from, after);

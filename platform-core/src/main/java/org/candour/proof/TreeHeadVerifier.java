@@ -71,15 +71,15 @@ final class TreeHeadVerifier {
     if (head.counter() != counter) {
       addViolation(
           IntegrityViolation.Kind.HEAD,
-          "is missing; the next one there is is signed head " + head.counter());
+          "is missing; the next one present is signed head " + head.counter());
     } else if (!head.partnership().equals(holdings.partnership())) {
-      addViolation(IntegrityViolation.Kind.HEAD, "is one of another partnership");
+      addViolation(IntegrityViolation.Kind.HEAD, "belongs to another partnership");
     } else if (!head.previous().equals(previous)) {
       addViolation(IntegrityViolation.Kind.HEAD, "does not follow the one before it");
     } else if (!Optional.ofNullable(keys.get(head.key()))
         .map(key -> key.hasSigned(signed))
         .orElse(false)) {
-      addViolation(IntegrityViolation.Kind.SIGNATURE, "is not signed by a key that is known");
+      addViolation(IntegrityViolation.Kind.SIGNATURE, "is not signed by a known key");
     } else {
       leaves.forEach(tree::put);
       if (!tree.root().equals(head.root())
@@ -87,7 +87,7 @@ final class TreeHeadVerifier {
           || tree.entries() != head.entries()) {
         addViolation(
             IntegrityViolation.Kind.HEAD,
-            "does not follow from what is kept beside it of each journal");
+            "does not match the stored Merkle leaves of the journals");
       }
       if (faults.isEmpty()) {
         outside.describeMismatch(signed).ifPresent(this::differs);

@@ -64,7 +64,7 @@ public record VerificationKey(String id, ByteString encoded) {
       VerificationKey key =
           of(ByteString.of(Base64.getDecoder().decode(line.substring(space + 1).strip())));
       if (space < 0 || !key.id().equals(line.substring(0, space))) {
-        throw new IllegalArgumentException("a line of keys does not name its key: " + line);
+        throw new IllegalArgumentException("key id does not match its key: " + line);
       }
       keys.add(key);
     }

@@ -26,9 +26,9 @@ public record VerificationReport(
   /** Formats the report as lines of text. */
   public List<String> lines() {
     List<String> lines = new java.util.ArrayList<>();
-    lines.add(of + (isIntact() ? ": as it was written." : ": NOT AS IT WAS WRITTEN."));
+    lines.add(of + (isIntact() ? ": intact." : ": NOT INTACT."));
     if (!isIntact()) {
-      lines.add("  First fault: " + faults.get(0).line());
+      lines.add("  First violation: " + faults.get(0).line());
       faults.stream().skip(1).forEach(f -> lines.add("  Also: " + f.line()));
     }
     found.forEach(f -> lines.add("  " + f));

@@ -24,8 +24,9 @@ public final class Verify {
   public static final int UNCHECKED = 2;
 
   private static final String USAGE =
-      "Name the file of an exported case or decision. With --keys FILE, the public keys that you"
-          + " trust; with --heads FILE, your copy of the partnership's signed heads.";
+      "Specify an exported case or decision file. Options: --keys FILE, the"
+          + " public keys that you trust; --heads FILE, your copy of the"
+          + " partnership's signed heads.";
 
   private Verify() {}
 

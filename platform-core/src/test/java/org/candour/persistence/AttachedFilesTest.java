@@ -445,7 +445,6 @@ class AttachedFilesTest {
               file.id());
     }
     assertEquals(
-        "the file that it attached is not as it was kept.",
-        ground.checked().faults().get(0).says());
+        "the attached file is corrupt or was changed.", ground.checked().faults().get(0).says());
   }
 }

@@ -101,7 +101,7 @@ class AttackTest {
       assertDetects(
           ledger,
           IntegrityViolation.Kind.CHANGED,
-          "Case L-2026-0001, entry 2: its bytes are not those that were written.");
+          "Case L-2026-0001, entry 2: its content was changed.");
     }
 
     @Test
@@ -121,7 +121,7 @@ class AttackTest {
       assertDetects(
           ledger,
           IntegrityViolation.Kind.MISSING,
-          "Case L-2026-0001, entry 2: is missing; the next one there is is entry 3.");
+          "Case L-2026-0001, entry 2: is missing; the next one present is entry 3.");
     }
 
     @Test
@@ -134,7 +134,7 @@ class AttackTest {
           ledger,
           IntegrityViolation.Kind.CUT,
           "Case L-2026-0001, entry 4: the journal ends at entry 3, and signed head 2 of 14 January"
-              + " 2026, 09:25:00 holds 4: the last 1 entry was cut off.");
+              + " 2026, 09:25:00 covers 4: the last 1 entry was cut off.");
     }
 
     @Test
@@ -146,7 +146,7 @@ class AttackTest {
           ledger,
           IntegrityViolation.Kind.CUT,
           "Case L-2026-0001, entry 1: the journal is empty, and signed head 2 of 14 January 2026,"
-              + " 09:25:00 holds 4: the last 4 entries were cut off.");
+              + " 09:25:00 covers 4: the last 4 entries were cut off.");
       assertEquals(2, ledger.check().faults().size());
     }
 
@@ -184,8 +184,8 @@ class AttackTest {
       assertDetects(
           ledger,
           IntegrityViolation.Kind.MOVED,
-          "Case L-2026-0001, entry 3: what stands here was written as entry 2: an entry was put in"
-              + " before it.");
+          "Case L-2026-0001, entry 3: this entry was written as entry 2: an entry"
+              + " was inserted before it.");
     }
 
     @Test
@@ -197,8 +197,8 @@ class AttackTest {
       assertDetects(
           ledger,
           IntegrityViolation.Kind.VALUE_CHANGED,
-          "Case L-2026-0001, entry 2: a personal value beside it is not the one that it commits"
-              + " to.");
+          "Case L-2026-0001, entry 2: a personal value stored with it does not"
+              + " match its hash.");
     }
 
     @Test
@@ -216,7 +216,7 @@ class AttackTest {
       assertDetects(
           ledger,
           IntegrityViolation.Kind.CHANGED,
-          "Case L-2026-0001, entry 2: its bytes are not those that were written.");
+          "Case L-2026-0001, entry 2: its content was changed.");
     }
 
     @Test
@@ -226,8 +226,8 @@ class AttackTest {
       assertDetects(
           ledger,
           IntegrityViolation.Kind.VALUE_MISSING,
-          "Case L-2026-0001, entry 3: a personal value that it commits to is gone, and nothing says"
-              + " that it was erased.");
+          "Case L-2026-0001, entry 3: a personal value that it commits to is"
+              + " missing, and no erasure is recorded.");
     }
 
     @Test
@@ -240,8 +240,8 @@ class AttackTest {
       assertDetects(
           ledger,
           IntegrityViolation.Kind.ERASED_UNRECORDED,
-          "Case L-2026-0001, entry 3: a personal value beside it was erased, and no entry says by"
-              + " whom and why.");
+          "Case L-2026-0001, entry 3: a personal value stored with it was erased,"
+              + " and no entry records by whom and why.");
     }
 
     @Test
@@ -256,8 +256,9 @@ class AttackTest {
       assertDetects(
           ledger,
           IntegrityViolation.Kind.REWRITTEN,
-          "Case L-2026-0001, entry 4: the chain holds, but signed head 2 of 14 January 2026,"
-              + " 09:25:00 holds another: entry 4 was written anew after it was signed.");
+          "Case L-2026-0001, entry 4: the chain is consistent, but signed head 2"
+              + " of 14 January 2026, 09:25:00 covers a different one: entry 4 was"
+              + " rewritten after it was signed.");
     }
 
     @Test
@@ -288,7 +289,7 @@ class AttackTest {
       assertDetects(
           ledger,
           IntegrityViolation.Kind.TEXT,
-          "Framework version 1: is another text than was signed.");
+          "Framework version 1: differs from the text that was signed.");
     }
 
     @Test

@@ -115,7 +115,7 @@ class RaceTest {
                     tx ->
                         tx.partnerships()
                             .publish(db.here(), tx.partnerships().frameworks(db.here()).get(0))));
-    assertTrue(refused.toString().contains("already in store"), refused.toString());
+    assertTrue(refused.toString().contains("already stored"), refused.toString());
   }
 
   private static boolean retryUntilCommitted(Runnable work) throws InterruptedException {

@@ -276,7 +276,7 @@ class RefusalLogQueryTest {
     private static void assertReports(AuditTrailFixture ledger, String line) {
       VerificationReport checked = ledger.check();
       assertFalse(checked.isIntact());
-      assertEquals("The chain of what was refused, " + line, checked.faults().get(0).line());
+      assertEquals("The chain of refusals, " + line, checked.faults().get(0).line());
     }
 
     private static String at(long place) {
@@ -296,14 +296,14 @@ class RefusalLogQueryTest {
       AuditTrailFixture ledger = refusedThreeTimes(db);
       ledger.tamper(
           "update journal_entry set content = replace(content, 'chair', 'clock')" + at(2));
-      assertReports(ledger, "entry 2: its bytes are not those that were written.");
+      assertReports(ledger, "entry 2: its content was changed.");
     }
 
     @Test
     void was_removed(TestStore db) {
       AuditTrailFixture ledger = refusedThreeTimes(db);
       ledger.tamper("delete from journal_entry" + at(2));
-      assertReports(ledger, "entry 2: is missing; the next one there is is entry 3.");
+      assertReports(ledger, "entry 2: is missing; the next one present is entry 3.");
     }
 
     @Test
@@ -313,7 +313,7 @@ class RefusalLogQueryTest {
       assertReports(
           ledger,
           "entry 3: the journal ends at entry 2, and signed head 3 of 14 January 2026, 09:30:00"
-              + " holds 3: the last 1 entry was cut off.");
+              + " covers 3: the last 1 entry was cut off.");
     }
 
     @Test

@@ -119,7 +119,7 @@ class TreeHeadSignerTest {
         "the journal " + id + " is not the one that was signed",
         ledger.signHead().refused().orElseThrow());
     ledger.tamper("delete from personal_value where :p", "delete from journal_entry where :p");
-    assertEquals("a journal that was signed is gone", ledger.signHead().refused().orElseThrow());
+    assertEquals("a signed journal is missing", ledger.signHead().refused().orElseThrow());
     assertEquals(2, databaseHeads(db, ledger).size());
   }
 
@@ -128,7 +128,7 @@ class TreeHeadSignerTest {
     AuditTrailFixture ledger = AuditTrailFixture.on(db);
     ledger.tamper("update framework set text = 'name: other' where :p");
     assertEquals(
-        "the published text “framework 1” is another than was signed",
+        "the published text “framework 1” differs from the one that was signed",
         ledger.signHead().refused().orElseThrow());
   }
 
@@ -139,7 +139,7 @@ class TreeHeadSignerTest {
         "delete from head_leaf where :p and counter = 2",
         "delete from signed_head where :p and counter = 2");
     assertEquals(
-        "signed head 2 of " + ledger.p + " stands outside the database, and not in it",
+        "signed head 2 of " + ledger.p + " exists outside the database, but not in it",
         ledger.signHead().refused().orElseThrow());
     assertEquals(1, databaseHeads(db, ledger).size());
   }
@@ -176,7 +176,7 @@ class TreeHeadSignerTest {
     Files.writeString(file, bent, StandardOpenOption.TRUNCATE_EXISTING);
     assertFalse(ledger.check().isIntact());
     assertEquals(
-        "Signed head 1: is another one than outside the database.",
+        "Signed head 1: differs from the copy outside the database.",
         ledger.check().faults().get(0).line());
   }
 }

@@ -62,7 +62,7 @@ class AuditTrailVerifierTest {
   void reports_unsigned_entries_and_skipped_comparisons() {
     shire.facts("case-2", "Lee", 4);
     List<String> notes = shire.check().notes();
-    assertEquals("1 entry is in no signed head yet.", notes.get(0));
+    assertEquals("1 entry is not yet covered by a signed head.", notes.get(0));
     assertTrue(notes.get(1).startsWith("The heads were not compared"), notes.get(1));
     assertEquals(List.of(), shire.check().faults());
   }
@@ -75,8 +75,7 @@ class AuditTrailVerifierTest {
       String bent = row.content().orElseThrow().utf8().replace("\"mo\"", "\"me\"");
       rows().set(1, with(row, row.place(), ByteString.utf8(bent)));
       assertDetects(
-          IntegrityViolation.Kind.CHANGED,
-          "Case NS-2026-0001, entry 2: its bytes are not those that were written.");
+          IntegrityViolation.Kind.CHANGED, "Case NS-2026-0001, entry 2: its content was changed.");
     }
 
     @Test
@@ -105,7 +104,7 @@ class AuditTrailVerifierTest {
       rows().remove(2);
       assertDetects(
           IntegrityViolation.Kind.MISSING,
-          "Case NS-2026-0001, entry 3: is missing; the next one there is is entry 4.");
+          "Case NS-2026-0001, entry 3: is missing; the next one present is entry 4.");
     }
 
     @Test
@@ -115,8 +114,8 @@ class AuditTrailVerifierTest {
       rows().set(2, with(rows().get(2), 3));
       assertDetects(
           IntegrityViolation.Kind.MOVED,
-          "Case NS-2026-0001, entry 2: what stands here was written as entry 3: an entry before it"
-              + " was taken out.");
+          "Case NS-2026-0001, entry 2: this entry was written as entry 3: an entry"
+              + " before it was removed.");
     }
 
     @Test
@@ -150,8 +149,8 @@ class AuditTrailVerifierTest {
       values().replaceAll(v -> v.place() < 3 ? v : InMemoryAuditTrail.at(v, v.place() + 1));
       assertDetects(
           IntegrityViolation.Kind.MOVED,
-          "Case NS-2026-0001, entry 4: what stands here was written as entry 3: an entry was put in"
-              + " before it.");
+          "Case NS-2026-0001, entry 4: this entry was written as entry 3: an entry"
+              + " was inserted before it.");
     }
 
     @Test
@@ -161,7 +160,7 @@ class AuditTrailVerifierTest {
       assertDetects(
           IntegrityViolation.Kind.CUT,
           "Case NS-2026-0001, entry 4: the journal ends at entry 3, and signed head 2 of 14 January"
-              + " 2026, 09:25:00 holds 4: the last 1 entry was cut off.");
+              + " 2026, 09:25:00 covers 4: the last 1 entry was cut off.");
     }
 
     @Test
@@ -171,8 +170,9 @@ class AuditTrailVerifierTest {
       shire.facts("case-1", "Jo", 4);
       assertDetects(
           IntegrityViolation.Kind.REWRITTEN,
-          "Case NS-2026-0001, entry 4: the chain holds, but signed head 2 of 14 January 2026,"
-              + " 09:25:00 holds another: entry 4 was written anew after it was signed.");
+          "Case NS-2026-0001, entry 4: the chain is consistent, but signed head 2"
+              + " of 14 January 2026, 09:25:00 covers a different one: entry 4 was"
+              + " rewritten after it was signed.");
     }
 
     @Test
@@ -222,8 +222,8 @@ class AuditTrailVerifierTest {
       value(values().get(0).salt(), Optional.of(ByteString.utf8("{}")), false);
       assertDetects(
           IntegrityViolation.Kind.VALUE_CHANGED,
-          "Case NS-2026-0001, entry 2: a personal value beside it is not the one that it commits"
-              + " to.");
+          "Case NS-2026-0001, entry 2: a personal value stored with it does not"
+              + " match its hash.");
     }
 
     @Test
@@ -231,8 +231,8 @@ class AuditTrailVerifierTest {
       values().remove(0);
       assertDetects(
           IntegrityViolation.Kind.VALUE_MISSING,
-          "Case NS-2026-0001, entry 2: a personal value that it commits to is gone, and nothing"
-              + " says that it was erased.");
+          "Case NS-2026-0001, entry 2: a personal value that it commits to is"
+              + " missing, and no erasure is recorded.");
     }
 
     @Test
@@ -240,8 +240,8 @@ class AuditTrailVerifierTest {
       value(Optional.empty(), Optional.empty(), true);
       assertDetects(
           IntegrityViolation.Kind.ERASED_UNRECORDED,
-          "Case NS-2026-0001, entry 2: a personal value beside it was erased, and no entry says by"
-              + " whom and why.");
+          "Case NS-2026-0001, entry 2: a personal value stored with it was erased,"
+              + " and no entry records by whom and why.");
     }
 
     @Test
@@ -264,7 +264,8 @@ class AuditTrailVerifierTest {
       erasure();
       assertDetects(
           IntegrityViolation.Kind.NOT_ERASED,
-          "Case NS-2026-0001, entry 2: a personal value that was erased stands beside it.");
+          "Case NS-2026-0001, entry 2: a personal value that was erased is still"
+              + " stored with it.");
     }
 
     @Test
@@ -277,7 +278,8 @@ class AuditTrailVerifierTest {
                   row.subject(), 2, "more", row.salt(), row.content(), Optional.empty(), false));
       assertDetects(
           IntegrityViolation.Kind.VALUE_STRANGE,
-          "Case NS-2026-0001, entry 2: 1 personal value beside it that it says nothing of.");
+          "Case NS-2026-0001, entry 2: 1 personal value stored with it that it"
+              + " does not refer to.");
     }
 
     @Test
@@ -295,7 +297,8 @@ class AuditTrailVerifierTest {
       shire.texts.remove(0);
       shire.text(MerkleLeaf.Kind.FRAMEWORK, "name: Southshire");
       assertDetects(
-          IntegrityViolation.Kind.TEXT, "Framework version 1: is another text than was signed.");
+          IntegrityViolation.Kind.TEXT,
+          "Framework version 1: differs from the text that was signed.");
     }
 
     @Test
@@ -342,8 +345,8 @@ class AuditTrailVerifierTest {
       shire.appointed = Optional.of(Map.of("a1", "“post clerk” of “ann”"));
       assertDetects(
           IntegrityViolation.Kind.APPOINTED,
-          "The list of appointments: “post clerk” of “ann” is said by the journal, and is not"
-              + " listed.");
+          "The list of appointments: “post clerk” of “ann” is in the journal, and"
+              + " is not listed.");
     }
 
     @Test
@@ -351,7 +354,7 @@ class AuditTrailVerifierTest {
       shire.numbers.put(2026, 1L);
       assertDetects(
           IntegrityViolation.Kind.COUNT,
-          "The cases of 2026: number 2 stands in a reference, and was never given.");
+          "The cases of 2026: number 2 is used in a reference, and was never allocated.");
     }
   }
 
@@ -362,7 +365,7 @@ class AuditTrailVerifierTest {
       shire.heads.remove(0);
       assertDetects(
           IntegrityViolation.Kind.HEAD,
-          "Signed head 1: is missing; the next one there is is signed head 2.");
+          "Signed head 1: is missing; the next one present is signed head 2.");
     }
 
     @Test
@@ -370,8 +373,7 @@ class AuditTrailVerifierTest {
       TreeHead head = shire.heads.get(1).head();
       shire.heads.set(1, SigningKey.generate().sign(head));
       assertDetects(
-          IntegrityViolation.Kind.SIGNATURE,
-          "Signed head 2: is not signed by a key that is known.");
+          IntegrityViolation.Kind.SIGNATURE, "Signed head 2: is not signed by a known key.");
     }
 
     @Test
@@ -396,7 +398,7 @@ class AuditTrailVerifierTest {
       assertDetects(
           shire.check(outside),
           IntegrityViolation.Kind.SIGNATURE,
-          "Signed head 2: is not signed by a key that is known.");
+          "Signed head 2: is not signed by a known key.");
     }
 
     @Test
@@ -405,7 +407,7 @@ class AuditTrailVerifierTest {
       shire.leaves.remove(leaf);
       assertDetects(
           IntegrityViolation.Kind.HEAD,
-          "Signed head 2: does not follow from what is kept beside it of each journal.");
+          "Signed head 2: does not match the stored Merkle leaves of the journals.");
     }
 
     @Test
@@ -429,7 +431,7 @@ class AuditTrailVerifierTest {
       assertDetects(
           shire.check(outside),
           IntegrityViolation.Kind.OUTSIDE,
-          "Signed head 1: is another one than outside the database.");
+          "Signed head 1: differs from the copy outside the database.");
     }
   }
 
@@ -484,7 +486,7 @@ class AuditTrailVerifierTest {
       assertDetects(
           shire.check(before),
           IntegrityViolation.Kind.OUTSIDE,
-          "Signed head 2: is another one than outside the database.");
+          "Signed head 2: differs from the copy outside the database.");
     }
 
     @Test
@@ -495,7 +497,7 @@ class AuditTrailVerifierTest {
       assertDetects(
           shire.check(before),
           IntegrityViolation.Kind.OUTSIDE,
-          "Signed head 2: is another one than outside the database.");
+          "Signed head 2: differs from the copy outside the database.");
     }
 
     @Test
@@ -517,7 +519,7 @@ class AuditTrailVerifierTest {
       assertDetects(
           shire.check(heads),
           IntegrityViolation.Kind.OUTSIDE,
-          "Signed head 2: is another one than outside the database.");
+          "Signed head 2: differs from the copy outside the database.");
     }
 
     /**

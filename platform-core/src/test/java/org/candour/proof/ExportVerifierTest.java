@@ -118,9 +118,9 @@ class ExportVerifierTest {
             "It is the same as in your copy of the heads.",
             "4 Merkle paths lead to the root",
             "calendar version 1, framework version 1",
-            "the chain of 4 entries holds from the first to the last and ends as signed",
+            "the chain of 4 entries is unbroken and ends as signed",
             "4 entries of a body's journal",
-            "entry 4: the attendance it rests on (1 seat, 0 votes) is of people whose arrival",
+            "entry 4: the attendance it depends on (1 seat, 0 votes) matches the arrivals",
             "Entry 4 is a decision: step “decide”, option “review”")) {
       assertTrue(found.contains(says), says + " in\n" + found);
     }
@@ -162,7 +162,7 @@ class ExportVerifierTest {
     anew.leaves.addAll(resigned());
     VerificationReport checked = ExportVerifier.of(zip(Set.of(), Optional.empty()), copy);
     assertEquals(
-        "The signed head: it is another one than outside the database.",
+        "The signed head: it differs from the copy outside the database.",
         checked.faults().get(0).line());
   }
 
@@ -233,7 +233,7 @@ class ExportVerifierTest {
       files.put("more.txt", ByteString.utf8("more"));
       assertDetects(
           IntegrityViolation.Kind.FILE,
-          "The file more.txt: it was put in afterwards.",
+          "The file more.txt: it was added after the export.",
           check(ExportArchive.zip(files)));
     }
 
@@ -241,7 +241,7 @@ class ExportVerifierTest {
     void in_the_bytes_of_an_entry() {
       assertDetects(
           IntegrityViolation.Kind.CHANGED,
-          "Case NS-2026-0001, entry 2: its bytes are not those that were written.",
+          "Case NS-2026-0001, entry 2: its content was changed.",
           tampered(
               ExportArchive.JOURNAL,
               t -> {
@@ -255,7 +255,7 @@ class ExportVerifierTest {
     void in_the_order_of_entries() {
       assertDetects(
           IntegrityViolation.Kind.MISSING,
-          "Case NS-2026-0001, entry 2: is missing; the next one there is is entry 3.",
+          "Case NS-2026-0001, entry 2: is missing; the next one present is entry 3.",
           tampered(
               ExportArchive.JOURNAL,
               t -> {
@@ -270,7 +270,7 @@ class ExportVerifierTest {
       assertDetects(
           IntegrityViolation.Kind.CUT,
           "Case NS-2026-0001, entry 4: the journal ends at entry 3, and signed head 1 of 14 January"
-              + " 2026, 09:20:00 holds 4: the last 1 entry was cut off.",
+              + " 2026, 09:20:00 covers 4: the last 1 entry was cut off.",
           tampered(
               ExportArchive.JOURNAL,
               t -> {
@@ -284,13 +284,13 @@ class ExportVerifierTest {
     void in_a_personal_value() {
       assertDetects(
           IntegrityViolation.Kind.VALUE_CHANGED,
-          "Case NS-2026-0001, entry 2: a personal value beside it is not the one that it commits"
-              + " to.",
+          "Case NS-2026-0001, entry 2: a personal value stored with it does not"
+              + " match its hash.",
           tampered(ExportArchive.VALUES, t -> t.replaceFirst("\"salt\":\"MD", "\"salt\":\"MT")));
       assertDetects(
           IntegrityViolation.Kind.VALUE_MISSING,
-          "Case NS-2026-0001, entry 2: a personal value that it commits to is gone, and nothing"
-              + " says that it was erased.",
+          "Case NS-2026-0001, entry 2: a personal value that it commits to is"
+              + " missing, and no erasure is recorded.",
           tampered(ExportArchive.VALUES, t -> t.substring(t.indexOf('\n') + 1)));
     }
 
@@ -345,7 +345,7 @@ class ExportVerifierTest {
     void in_the_head() {
       assertDetects(
           IntegrityViolation.Kind.SIGNATURE,
-          "The signed head: its signature does not hold under a key that stands in the file.",
+          "The signed head: its signature is not valid for any key included in the file.",
           tampered(ExportArchive.HEAD, t -> t.replaceFirst("counter 1", "counter 2")));
     }
 
@@ -378,11 +378,11 @@ class ExportVerifierTest {
           Files.writeString(folder.resolve("others"), SigningKey.generate().publicKey().line());
       Path bad = Files.writeString(folder.resolve("bad.zip"), "no zip");
       assertTrue(
-          run(Verify.HOLDS, good.toString(), "--keys", keys.toString()).contains("as it was"));
+          run(Verify.HOLDS, good.toString(), "--keys", keys.toString()).contains(": intact."));
       assertTrue(
           run(Verify.FAULT, good.toString(), "--keys", others.toString())
-              .contains("First fault: The list of files: it is signed by key"));
-      assertTrue(run(Verify.FAULT, bad.toString()).contains("NOT AS IT WAS WRITTEN"));
+              .contains("First violation: The list of files: it is signed by key"));
+      assertTrue(run(Verify.FAULT, bad.toString()).contains("NOT INTACT"));
       run(Verify.UNCHECKED);
       run(Verify.UNCHECKED, good.toString(), "--keys");
       run(Verify.UNCHECKED, folder.resolve("nowhere.zip").toString());

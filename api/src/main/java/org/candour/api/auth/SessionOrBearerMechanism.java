@@ -136,7 +136,8 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
         mechanisms
             .filter(b -> b.getBeanClass() != SessionOrBearerMechanism.class)
             .findFirst()
-            .orElseThrow(() -> new IllegalStateException("the server verifies no tokens"));
+            .orElseThrow(
+                () -> new IllegalStateException("No JWT verifier is available on this server"));
     return (HttpAuthenticationMechanism)
         all.getReference(
             bean, HttpAuthenticationMechanism.class, all.createCreationalContext(bean));

@@ -61,7 +61,7 @@ public final class TokenIssuer {
       signature.update(text.getBytes(StandardCharsets.US_ASCII));
       return signature.sign();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java signs with RSA", e);
+      throw new IllegalStateException("RSA signing is not available in this JVM", e);
     }
   }
 
@@ -70,7 +70,7 @@ public final class TokenIssuer {
       byte[] bytes = Base64.getDecoder().decode(pkcs8);
       return KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(bytes));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new IllegalArgumentException("The signing key is not an RSA key as PKCS #8.", e);
+      throw new IllegalArgumentException("The signing key is not an RSA key in PKCS #8 format.", e);
     }
   }
 

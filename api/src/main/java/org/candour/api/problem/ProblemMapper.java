@@ -52,7 +52,7 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     }
     if (thrown instanceof DatabaseUnavailableException
         || thrown instanceof WriteConflictException) {
-      LOG.warning(() -> "the database did not answer in time: " + thrown.getCause());
+      LOG.warning(() -> "Database unavailable or timed out: " + thrown.getCause());
       return Optional.of(databaseUnavailable());
     }
     return thrown instanceof WebApplicationException web ? routing(web) : Optional.empty();

@@ -94,7 +94,7 @@ public record JournalEntryResponse(
     try {
       return part.getAccessor().invoke(event);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("a record reads its own parts", e);
+      throw new IllegalStateException("Cannot read record component", e);
     }
   }
 }

@@ -85,9 +85,9 @@ public class PartnershipProvisioner {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "No framework is shipped for “"
+                    "No framework is bundled for “"
                         + partnership
-                        + "”. There is one for: "
+                        + "”. Available: "
                         + String.join(", ", new TreeSet<>(policies.bundled().keySet()))
                         + "."));
   }
@@ -136,7 +136,7 @@ public class PartnershipProvisioner {
     try {
       first.backfillJournal(partnership);
     } catch (IllegalArgumentException e) {
-      LOG.log(Level.SEVERE, e, () -> "the framework of " + partnership + " does not load");
+      LOG.log(Level.SEVERE, e, () -> "Cannot load the framework of " + partnership);
     }
   }
 }

@@ -37,7 +37,10 @@ public class TreeHeadSigningConfig {
       throw new UncheckedIOException(e);
     }
     if (!key.isConsistent()) {
-      throw new IllegalStateException("what " + file + " signs does not hold under its own key");
+      throw new IllegalStateException(
+          "Self-test failed: a signature made with "
+              + file
+              + " does not verify against its public key");
     }
     return key;
   }

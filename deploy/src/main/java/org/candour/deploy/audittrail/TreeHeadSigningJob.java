@@ -94,13 +94,13 @@ public class TreeHeadSigningJob implements Job {
               why ->
                   LOG.severe(
                       () ->
-                          "The head of "
+                          "The tree head of "
                               + partnership
                               + " was not signed: "
                               + why
-                              + ". Check the record with “java -jar candour.jar verify”."));
+                              + ". Verify the audit trail with “java -jar candour.jar verify”."));
     } catch (RuntimeException e) {
-      LOG.log(Level.SEVERE, e, () -> "the head of " + partnership + " could not be signed");
+      LOG.log(Level.SEVERE, e, () -> "The tree head of " + partnership + " could not be signed");
     }
   }
 }

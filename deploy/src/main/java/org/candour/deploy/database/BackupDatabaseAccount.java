@@ -54,7 +54,8 @@ public final class BackupDatabaseAccount implements AutoCloseable {
               Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE));
       if (lock.tryLock() == null) {
         lock.close();
-        throw new StartupException("Another backup is being made. Try again when it is done.");
+        throw new StartupException(
+            "Another backup is in progress. Try again when it has finished.");
       }
       return new BackupDatabaseAccount(programs, folder.resolve("data"), lock);
     } catch (IOException e) {
@@ -88,16 +89,16 @@ public final class BackupDatabaseAccount implements AutoCloseable {
       String output = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (client.waitFor() != 0) {
         throw new StartupException(
-            "The database of the running service lets only the person in that the service runs as."
-                + " Make the backup as that person. It said: "
+            "The embedded database only accepts the operating system user that runs"
+                + " the service. Run the backup as that user. Database output: "
                 + output.strip());
       }
       return output.strip();
     } catch (IOException e) {
-      throw new StartupException("The database cannot be asked: " + e.getMessage(), e);
+      throw new StartupException("Cannot query the database: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StartupException("Stopped while the database was asked.", e);
+      throw new StartupException("Interrupted while querying the database.", e);
     }
   }
 
@@ -108,7 +109,8 @@ public final class BackupDatabaseAccount implements AutoCloseable {
       lock.close();
     } catch (StartupException | IOException e) {
       System.err.println(
-          "An account for reading was left, until the next start: " + e.getMessage());
+          "Could not drop the read-only backup account; it is dropped at the next start: "
+              + e.getMessage());
     }
   }
 }

@@ -99,7 +99,8 @@ public final class EmbeddedDatabase implements AutoCloseable {
     if (closed) {
       return;
     }
-    LOG.severe(() -> "The database has ended, and is started again. See " + process.log() + ".");
+    LOG.severe(
+        () -> "The embedded database exited and is being restarted. See " + process.log() + ".");
     try {
       process = launchAndAwait(options, accounts, process.log(), process.pid());
     } catch (StartupException e) {
@@ -129,8 +130,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     } catch (IOException e) {
-      throw new StartupException(
-          "No port is free on this computer for the database: " + e.getMessage(), e);
+      throw new StartupException("No free port for the embedded database: " + e.getMessage(), e);
     }
   }
 }

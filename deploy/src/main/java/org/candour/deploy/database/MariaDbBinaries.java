@@ -14,10 +14,10 @@ record MariaDbBinaries(Path folder) {
     Path wanted = folder.toAbsolutePath().normalize();
     if (!Files.isExecutable(wanted.resolve("bin/mariadbd"))) {
       throw new StartupException(
-          "There is no database server in "
+          "No embedded database server in "
               + wanted
-              + ". It is made for Linux on 64-bit Intel or AMD; elsewhere set candour.db.url to a"
-              + " MySQL or MariaDB server.");
+              + ". It is only available for Linux x86-64; on other platforms set"
+              + " candour.db.url to a MySQL or MariaDB server.");
     }
     return new MariaDbBinaries(wanted);
   }

@@ -26,10 +26,10 @@ record MariaDbDataFolder(Path path) {
       install(server, staging, log);
       Files.move(staging, path);
     } catch (IOException e) {
-      throw new StartupException("The database's data could not be made. See " + log + ".", e);
+      throw new StartupException("Cannot initialise the database files. See " + log + ".", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StartupException("Stopped while the database's data was being made.", e);
+      throw new StartupException("Interrupted while initialising the database files.", e);
     }
   }
 
@@ -47,7 +47,7 @@ record MariaDbDataFolder(Path path) {
     int code =
         MariaDbBinaries.process(command, staging).redirectOutput(log.toFile()).start().waitFor();
     if (code != 0) {
-      throw new IOException("the installation ended with " + code);
+      throw new IOException("the installer exited with code " + code);
     }
   }
 

@@ -71,7 +71,7 @@ record MariaDbProcess(Process process, PidFile pid, Path log) {
     } catch (InterruptedException e) {
       stop();
       Thread.currentThread().interrupt();
-      throw new StartupException("Stopped while the database was starting.", e);
+      throw new StartupException("Interrupted while the database was starting.", e);
     }
   }
 }

@@ -105,7 +105,7 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
     Optional<LocalDate> on = form.optionalDay("on");
     form.validate();
     if (casework.notes().save(who, reference, id, text, on, false).isEmpty()) {
-      throw new IllegalStateException("the note " + id + " was not kept");
+      throw new IllegalStateException("the note " + id + " was not stored");
     }
   }
 

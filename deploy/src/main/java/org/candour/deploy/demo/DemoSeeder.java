@@ -63,7 +63,7 @@ public class DemoSeeder {
     boolean on = config.getOptionalValue("candour.demonstration", Boolean.class).orElse(false);
     if (on && config.getOptionalValue("candour.db.url", String.class).isPresent()) {
       throw new IllegalStateException(
-          "A demonstration lets anyone sign in as anyone, so it does not start while"
+          "Demo mode lets anyone sign in as any user, so it cannot start while"
               + " candour.db.url is set.");
     }
     return on;
@@ -77,7 +77,7 @@ public class DemoSeeder {
   private void seed(PartnershipId partnership) {
     appoint(partnership, holders(partnership));
     runScripts(partnership)
-        .forEach(why -> LOG.warning(() -> "an invented case ends early: " + why));
+        .forEach(why -> LOG.warning(() -> "A demo case script stopped early: " + why));
     addContactDetails(partnership, holders(partnership));
   }
 

@@ -87,7 +87,7 @@ public class PackBuildJob implements Job {
     try {
       maker.run(node + " " + Thread.currentThread().getId(), everywhere);
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "packs were not made in this turn", e);
+      LOG.log(Level.WARNING, "Pack build job failed", e);
     }
   }
 }

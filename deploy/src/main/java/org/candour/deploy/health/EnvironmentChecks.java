@@ -34,9 +34,9 @@ public class EnvironmentChecks {
 
   private static final Map<String, String> FAULTS =
       Map.of(
-          DISK, "the disk of the home is full",
-          CLOCK, "the clocks of this computer and of the database are minutes apart",
-          KEYS, "a key is not what it was at the start, and the next start would fail");
+          DISK, "the data directory's disk is full",
+          CLOCK, "the clocks of this host and the database differ by minutes",
+          KEYS, "a key file has changed since start-up, and the next start would fail");
 
   /** The maximum clock skew. Token validation also fails beyond it. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);

@@ -72,7 +72,7 @@ public class MetricsJob implements Job {
     } catch (RuntimeException e) {
       LOG.log(
           Level.FINE,
-          "the database did not say what there is to do",
+          "Cannot read queue metrics from the database",
           e); // other components log this at a higher level
     }
     surroundings.check(last().map(DatabaseSample::ahead));

@@ -43,7 +43,7 @@ public class PrometheusNodeMetrics {
   private final Histogram requests =
       Histogram.builder()
           .name("candour_request_duration_seconds")
-          .help("How long answers took, by what was asked for and the first digit of the status.")
+          .help("HTTP request duration, by request type and status class.")
           .unit(Unit.SECONDS)
           .labelNames("for", "status")
           .classicOnly()
@@ -52,7 +52,7 @@ public class PrometheusNodeMetrics {
   private final Counter logged =
       Counter.builder()
           .name("candour_log_records")
-          .help("Lines of the log that somebody should look at.")
+          .help("Log records at warning level or above.")
           .labelNames("level")
           .register(registry);
   private final Handler counting = new Counting();
@@ -123,7 +123,7 @@ public class PrometheusNodeMetrics {
   private void registerDatabaseGauges() {
     gauge(
         "candour_database_connections",
-        "Connections to the database: at work, free, and how many there may be.",
+        "Database connection pool: active, idle and maximum connections.",
         "state",
         callback -> {
           callback.call(pool.getActiveConnections(), "active");
@@ -132,23 +132,23 @@ public class PrometheusNodeMetrics {
         });
     gauge(
         "candour_database_waiting_threads",
-        "Who waits for a connection to the database.",
+        "Threads waiting for a database connection.",
         () -> Optional.of((double) pool.getThreadsAwaitingConnection()));
     gauge(
         "candour_database_clock_ahead_seconds",
-        "How far the clock of the database is before that of this computer.",
+        "How far the database clock is ahead of this host's clock.",
         () -> watch.last().map(seen -> seen.ahead().toMillis() / 1000.0));
   }
 
   private void registerQueueGauges() {
     gauge(
         "candour_waiting",
-        "What waits for its turn behind the pages, in all partnerships together.",
+        "Queued background work, across all partnerships.",
         "what",
         callback -> watch.last().ifPresent(seen -> each(seen.waiting(), callback)));
     gauge(
         "candour_failed",
-        "What could not be sent or made, and waits for somebody, in all partnerships together.",
+        "Failed background work that needs manual action, across all partnerships.",
         "what",
         callback -> watch.last().ifPresent(seen -> each(seen.failed(), callback)));
   }
@@ -160,13 +160,13 @@ public class PrometheusNodeMetrics {
   private void registerNodeGauges() {
     gauge(
         "candour_sound",
-        "Whether the disk, the clock and the keys are as they should be: 1, or 0.",
+        "Health of the disk, clock and keys: 1 healthy, 0 unhealthy.",
         "what",
         callback ->
             surroundings.results().forEach((what, sound) -> callback.call(sound ? 1 : 0, what)));
     gauge(
         "candour_disk_free_bytes",
-        "How much room there is on the disk of the home.",
+        "Free space on the data directory's disk.",
         () -> Optional.of((double) surroundings.diskSpace().free()));
   }
 

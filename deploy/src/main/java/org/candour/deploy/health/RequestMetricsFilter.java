@@ -81,7 +81,7 @@ public class RequestMetricsFilter implements Filter {
     LOG.info(
         () ->
             EndpointNameFilter.endpointName(asked).orElse(kind.label())
-                + " was answered with "
+                + " returned "
                 + status
                 + " in "
                 + taken.toMillis()

@@ -66,7 +66,7 @@ public class BackgroundWorkJob implements Job {
     try {
       return work.runNextBatch(partnership, node);
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, e, () -> "what goes on behind the pages failed for " + partnership);
+      LOG.log(Level.WARNING, e, () -> "Background work failed for " + partnership);
       return false;
     }
   }

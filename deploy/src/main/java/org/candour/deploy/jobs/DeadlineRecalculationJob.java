@@ -59,7 +59,7 @@ public class DeadlineRecalculationJob implements Job {
         cases = recalculator.next(partnership, cases.get(cases.size() - 1));
       }
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, e, () -> "dates could not be reckoned again for " + partnership);
+      LOG.log(Level.WARNING, e, () -> "Deadline recalculation failed for " + partnership);
     }
   }
 
@@ -71,7 +71,7 @@ public class DeadlineRecalculationJob implements Job {
     try {
       recalculator.recalculate(partnership, id);
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, e, () -> "a case could not be reckoned again for " + partnership);
+      LOG.log(Level.WARNING, e, () -> "Deadline recalculation failed for a case of " + partnership);
     }
   }
 }

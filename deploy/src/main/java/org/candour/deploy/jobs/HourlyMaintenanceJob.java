@@ -60,7 +60,7 @@ public class HourlyMaintenanceJob implements Job {
       casework.notes().purgeLeavers(partnership);
       casework.mail().purge(partnership, sentRetention);
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, e, () -> "what comes round could not be derived for " + partnership);
+      LOG.log(Level.WARNING, e, () -> "Hourly maintenance failed for " + partnership);
     }
   }
 }

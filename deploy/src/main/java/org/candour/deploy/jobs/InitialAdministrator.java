@@ -25,10 +25,10 @@ public record InitialAdministrator(PartnershipId partnership, PersonId person, S
     Matcher matcher = ENTRY_PATTERN.matcher(setting.strip());
     if (!matcher.matches()) {
       throw new IllegalStateException(
-          "candour.operators holds “"
+          "Invalid entry in candour.operators: “"
               + setting
-              + "”. Write each as partnership=person Name, such as northshire=8f14e45f Ann"
-              + " Carter.");
+              + "”. Use the format partnership=person Name, such as northshire=8f14e45f"
+              + " Ann Carter.");
     }
     String name = matcher.group(3) == null ? matcher.group(2) : matcher.group(3);
     return new InitialAdministrator(
@@ -44,7 +44,7 @@ public record InitialAdministrator(PartnershipId partnership, PersonId person, S
             .orElseThrow(
                 () ->
                     new IllegalStateException(
-                        "The framework of " + partnership + " has no post of a business unit."));
+                        "The framework of " + partnership + " has no business unit post."));
     return InitialAppointment.ofPost(person, name, agency(framework, post), post.id());
   }
 

@@ -60,7 +60,7 @@ public class StartupInitialiser {
 
   void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
     if (restore.recover()) {
-      LOG.info("the database was restored from a backup; the record says so");
+      LOG.info("The database was restored from a backup; recorded this in the audit trail");
     }
     opening.upgrade();
     if (demonstration.isEnabled()) {
@@ -80,11 +80,18 @@ public class StartupInitialiser {
     try {
       int cases = casework.partnerships().backfillCaseProjections(partnership);
       if (cases > 0) {
-        LOG.info(() -> "derived for " + partnership + " who may open " + cases + " cases");
+        LOG.info(
+            () ->
+                "Rebuilt the case access projection of "
+                    + partnership
+                    + " for "
+                    + cases
+                    + " cases");
       }
     } catch (RuntimeException e) {
       // an unreadable framework in one partnership must not stop the others
-      LOG.log(Level.SEVERE, "who may open the cases of " + partnership + " was not derived", e);
+      LOG.log(
+          Level.SEVERE, "Rebuilding the case access projection of " + partnership + " failed", e);
     }
   }
 
@@ -98,7 +105,7 @@ public class StartupInitialiser {
         provisionConfigured();
         return;
       } catch (WriteConflictException e) {
-        LOG.log(Level.FINE, "another node was first", e);
+        LOG.log(Level.FINE, "Write conflict with another node during provisioning; retrying", e);
       }
     }
     provisionConfigured();
@@ -122,7 +129,7 @@ public class StartupInitialiser {
         operators.stream()
             .map(initialAdministrator -> initialAdministrator.toAppointment(framework))
             .toList())) {
-      LOG.info(() -> "appointed the first people of " + partnership);
+      LOG.info(() -> "Appointed the initial administrators of " + partnership);
     }
   }
 

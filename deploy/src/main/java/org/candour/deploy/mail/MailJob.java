@@ -70,7 +70,7 @@ public class MailJob implements Job {
     try {
       casework.notices().recordDelivered(partnership);
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, e, () -> "no notices could be recorded in " + partnership);
+      LOG.log(Level.WARNING, e, () -> "Recording notices failed for " + partnership);
     }
   }
 
@@ -78,7 +78,7 @@ public class MailJob implements Job {
     try {
       casework.reminders().enqueue(partnership);
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, e, () -> "nobody could be reminded in " + partnership);
+      LOG.log(Level.WARNING, e, () -> "Queueing reminders failed for " + partnership);
     }
   }
 }

@@ -38,7 +38,8 @@ public final class DataDirectory implements AutoCloseable {
       Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rwx------"));
       return lock(real);
     } catch (IOException e) {
-      throw new StartupException("The home " + folder + " cannot be used: " + e.getMessage(), e);
+      throw new StartupException(
+          "The data directory " + folder + " cannot be used: " + e.getMessage(), e);
     }
   }
 
@@ -51,7 +52,8 @@ public final class DataDirectory implements AutoCloseable {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       return tryLock(channel).isEmpty();
     } catch (IOException e) {
-      throw new StartupException("The home " + folder + " cannot be used: " + e.getMessage(), e);
+      throw new StartupException(
+          "The data directory " + folder + " cannot be used: " + e.getMessage(), e);
     }
   }
 
@@ -66,7 +68,7 @@ public final class DataDirectory implements AutoCloseable {
       return Files.createDirectories(folder.resolve(name));
     } catch (IOException e) {
       throw new StartupException(
-          "The folder " + folder.resolve(name) + " cannot be made: " + e.getMessage(), e);
+          "The directory " + folder.resolve(name) + " cannot be created: " + e.getMessage(), e);
     }
   }
 
@@ -86,9 +88,9 @@ public final class DataDirectory implements AutoCloseable {
     if (tryLock(channel).isEmpty()) {
       channel.close();
       throw new StartupException(
-          "Candour is already running on the home "
+          "Candour is already running on the data directory "
               + folder
-              + ". Stop it first, or set candour.home to another folder.");
+              + ". Stop it first, or set candour.home to another directory.");
     }
     return new DataDirectory(folder, channel);
   }
@@ -105,12 +107,12 @@ public final class DataDirectory implements AutoCloseable {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath().normalize();
     if (folder.startsWith(temporary)) {
       throw new StartupException(
-          "The home "
+          "The data directory "
               + folder
-              + " is below the folder for temporary files, "
+              + " is inside the temporary directory, "
               + temporary
-              + ", where the data could be deleted at any time. Set candour.home to another"
-              + " folder.");
+              + ", where the data could be deleted at any time. Set candour.home to"
+              + " another directory.");
     }
   }
 }

@@ -35,12 +35,13 @@ public record DiskSpace(Path folder) {
   /** Fails startup if the disk is full, and warns if it is nearly full. */
   public void requireFreeSpace() throws StartupException {
     long free = free();
-    String left = free / MEGABYTE + " MB are free where " + folder + " lies";
+    String left = free / MEGABYTE + " MB free on the file system of " + folder;
     if (free < MINIMUM_BYTES) {
-      throw new StartupException("The disk is full: " + left + ". Make room, and start again.");
+      throw new StartupException(
+          "The disk is full: " + left + ". Free some space and start again.");
     }
     if (free < WARNING_BYTES) {
-      System.err.println("The disk is nearly full: " + left + ". Make room soon.");
+      System.err.println("The disk is nearly full: " + left + ". Free some space soon.");
     }
   }
 }

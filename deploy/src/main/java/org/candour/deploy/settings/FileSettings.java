@@ -29,10 +29,10 @@ public record FileSettings(Path key, Map<String, String> others) {
     Map<String, String> others = new HashMap<>();
     matching(settings, LARGEST, "[1-9][0-9]{0,2}", "a number of megabytes from 1 to 999")
         .ifPresent(value -> others.put(LARGEST, value));
-    matching(settings, SCANNER, ".+:[0-9]{1,5}", "a name and a port, such as localhost:3310")
+    matching(settings, SCANNER, ".+:[0-9]{1,5}", "a host and port, such as localhost:3310")
         .ifPresent(value -> others.put(SCANNER, value));
     Optional<String> store =
-        matching(settings, STORE, "https?://[^?# ]+[^/?# ]", "the address of a bucket");
+        matching(settings, STORE, "https?://[^?# ]+[^/?# ]", "the URL of an S3 bucket");
     if (store.isPresent()) {
       others.put(STORE, store.get());
       for (String part : new String[] {"region", "id", "secret"}) {
@@ -74,16 +74,16 @@ public record FileSettings(Path key, Map<String, String> others) {
       }
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
         throw new StartupException(
-            "Anybody on this computer can read the key in "
+            "Any user on this host can read the key in "
                 + file
-                + ", and with it every file. Take that right away: chmod o= "
+                + " and decrypt every attachment. Remove that permission: chmod o= "
                 + file
                 + ".");
       }
       new KeyFileValidator(file).requireSecret(BYTES);
     } catch (IOException e) {
       throw new StartupException(
-          "The key for files " + file + " cannot be read: " + e.getMessage(), e);
+          "The file encryption key " + file + " cannot be read: " + e.getMessage(), e);
     }
     return file.toAbsolutePath().normalize();
   }

@@ -24,12 +24,12 @@ record KeyFileValidator(Path file) {
     int to = text.indexOf(ENDS);
     try {
       if (from < 0 || to < from) {
-        throw new IllegalArgumentException("no key in it");
+        throw new IllegalArgumentException("no PEM private key found");
       }
       byte[] key = Base64.getMimeDecoder().decode(text.substring(from + BEGINS.length(), to));
       KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(key));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw damaged("that signs the heads of the record", e);
+      throw damaged("that signs tree heads", e);
     }
   }
 
@@ -40,7 +40,7 @@ record KeyFileValidator(Path file) {
         throw new IllegalArgumentException("too short");
       }
     } catch (IllegalArgumentException e) {
-      throw damaged("that opens attached files", e);
+      throw damaged("that encrypts attachments", e);
     }
   }
 
@@ -50,7 +50,7 @@ record KeyFileValidator(Path file) {
 
   private StartupException damaged(String what, Exception why) {
     return new StartupException(
-        "The key " + what + " is damaged: " + file + ". Put back your copy of it, and start again.",
+        "The key " + what + " is damaged: " + file + ". Restore it from your copy and start again.",
         why);
   }
 }

@@ -52,7 +52,7 @@ public final class LauncherSettings {
         .orElseThrow(
             () ->
                 new StartupException(
-                    "Set " + name + ": it is needed because " + because + " is set."));
+                    "Set " + name + ": it is required when " + because + " is set."));
   }
 
   /** Reads a port number from 1 to 65535. */
@@ -96,7 +96,7 @@ public final class LauncherSettings {
     if (given.filter(text -> !PUBLIC.matcher(text).matches()).isPresent()) {
       throw new StartupException(
           name
-              + " must be an address such as https://candour.example.org, without a path. It is \""
+              + " must be a URL such as https://candour.example.org, without a path. It is \""
               + given.get()
               + "\".");
     }

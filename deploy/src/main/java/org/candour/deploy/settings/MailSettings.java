@@ -46,7 +46,7 @@ public final class MailSettings {
             ENCRYPTION
                 + " is none, so the password for "
                 + host.get()
-                + " could be read on its way. Set it to starttls or tls.");
+                + " would be sent unencrypted. Set it to starttls or tls.");
       }
     }
     return Map.copyOf(all);
@@ -78,9 +78,9 @@ public final class MailSettings {
     try {
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
         throw new StartupException(
-            "Anybody on this computer can read the password in "
+            "Any user on this host can read the password in "
                 + file
-                + ". Take that right away: chmod o= "
+                + ". Remove that permission: chmod o= "
                 + file
                 + ".");
       }

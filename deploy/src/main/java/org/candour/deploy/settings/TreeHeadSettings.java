@@ -78,7 +78,7 @@ public record TreeHeadSettings(Path key, Path folder, int seconds) {
       new KeyFileValidator(path).requireSigningKey();
       return path;
     } catch (IOException | NoSuchAlgorithmException e) {
-      throw new StartupException("The key " + file + " cannot be made: " + e.getMessage(), e);
+      throw new StartupException("The key " + file + " cannot be created: " + e.getMessage(), e);
     }
   }
 
@@ -86,9 +86,9 @@ public record TreeHeadSettings(Path key, Path folder, int seconds) {
     try {
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
         throw new StartupException(
-            "Anybody on this computer can read the key in "
+            "Any user on this host can read the key in "
                 + file
-                + ", and sign as this service. Take that right away: chmod o= "
+                + " and sign as this service. Remove that permission: chmod o= "
                 + file
                 + ".");
       }

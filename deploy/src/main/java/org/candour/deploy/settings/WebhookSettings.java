@@ -17,8 +17,8 @@ public final class WebhookSettings {
     if (hosts.isPresent() && !hosts.get().matches(HOST + "(\\s*,\\s*" + HOST + ")*")) {
       throw new StartupException(
           INSIDE
-              + " must be the names of hosts with commas, such as cases.example.internal, without"
-              + " https:// and without a port. It is \""
+              + " must be a comma-separated list of host names, such as"
+              + " cases.example.internal, without https:// or a port. It is \""
               + hosts.get()
               + "\".");
     }

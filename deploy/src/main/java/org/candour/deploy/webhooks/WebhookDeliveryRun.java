@@ -33,7 +33,7 @@ record WebhookDeliveryRun(WebhookOutbox outgoing, WebhookHttpClient request, URI
       try {
         deliver(partnership);
       } catch (RuntimeException e) {
-        LOG.log(Level.WARNING, e, () -> "no program could be told in " + partnership);
+        LOG.log(Level.WARNING, e, () -> "Webhook delivery failed for " + partnership);
       }
     }
   }
@@ -59,7 +59,7 @@ record WebhookDeliveryRun(WebhookOutbox outgoing, WebhookHttpClient request, URI
       outgoing.markFailed(change, WebhookFailure.INSIDE);
     } catch (IOException unreachable) {
       // log only the class: the message may contain the URL, which may embed credentials
-      LOG.log(Level.FINE, "a program was not reached: {0}", unreachable.getClass().getName());
+      LOG.log(Level.FINE, "Webhook endpoint unreachable: {0}", unreachable.getClass().getName());
       outgoing.markFailed(change, WebhookFailure.AWAY);
     }
   }

@@ -39,7 +39,7 @@ record WebhookHttpClient(SsrfGuard network, SSLSocketFactory tls, Duration timeo
     private static final long serialVersionUID = 1L;
 
     PrivateAddressException() {
-      super("inside the service's own network");
+      super("Private address refused by the SSRF guard");
     }
   }
 
@@ -78,7 +78,7 @@ record WebhookHttpClient(SsrfGuard network, SSLSocketFactory tls, Duration timeo
         throw new PrivateAddressException();
       }
     }
-    IOException lastFailure = new IOException("no address");
+    IOException lastFailure = new IOException("Host has no IP address");
     for (InetAddress address : all) {
       Socket socket = new Socket(Proxy.NO_PROXY);
       try {
@@ -126,7 +126,7 @@ record WebhookHttpClient(SsrfGuard network, SSLSocketFactory tls, Duration timeo
     while (true) {
       Matcher status = STATUS.matcher(line(socket, until));
       if (!status.matches()) {
-        throw new IOException("no answer in HTTP");
+        throw new IOException("Response is not HTTP");
       }
       int code = Integer.parseInt(status.group(1));
       if (code >= FINAL) {
@@ -145,14 +145,14 @@ record WebhookHttpClient(SsrfGuard network, SSLSocketFactory tls, Duration timeo
       socket.setSoTimeout(remainingMillis(until));
       int nextByte = in.read();
       if (nextByte < 0) {
-        throw new IOException("the answer breaks off");
+        throw new IOException("Truncated response");
       }
       if (nextByte == '\n') {
         return line.toString(StandardCharsets.ISO_8859_1).replaceFirst("\r$", "");
       }
       line.write(nextByte);
     }
-    throw new IOException("a line without an end");
+    throw new IOException("Response line too long");
   }
 
   /**
@@ -162,7 +162,7 @@ record WebhookHttpClient(SsrfGuard network, SSLSocketFactory tls, Duration timeo
   private static int remainingMillis(long until) throws SocketTimeoutException {
     long left = Duration.ofNanos(until - System.nanoTime()).toMillis();
     if (left <= 0) {
-      throw new SocketTimeoutException("it took too long");
+      throw new SocketTimeoutException("Request timed out");
     }
     return (int) left;
   }

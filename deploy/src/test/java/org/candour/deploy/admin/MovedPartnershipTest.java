@@ -192,7 +192,7 @@ class MovedPartnershipTest {
     anything_but_a_valid_export_of_it_is_refused();
     String output = imported(file);
     assertTrue(output.startsWith("0 "), output);
-    assertTrue(output.contains("Everything in it is as it was exported"), output);
+    assertTrue(output.contains("signature is valid and its audit trail is intact"), output);
     CaseView caseView = from.at(NOW).cases().view(UNIT, reference).orElseThrow();
     CaseView here = to.at(NOW).cases().view(UNIT, reference).orElseThrow();
     assertEquals(caseView.assessment(), here.assessment());
@@ -212,7 +212,7 @@ class MovedPartnershipTest {
         Files.readString(from.headsFolder().heads("kent")),
         Files.readString(to.headsFolder().heads("kent")));
     String again = imported(file);
-    assertTrue(again.contains("is on this installation already"), again);
+    assertTrue(again.contains("already exists on this installation"), again);
   }
 
   /** Covers the unsigned archives that earlier releases wrote. */
@@ -222,21 +222,20 @@ class MovedPartnershipTest {
     assertEquals("0", exported("dudley", plain, ""));
     String output = imported(plain);
     assertTrue(output.startsWith("0 "), output);
-    assertTrue(output.contains("could not be checked: this file has no seal"), output);
+    assertTrue(output.contains("this file is not signed"), output);
   }
 
   private static void anything_but_a_valid_export_of_it_is_refused() throws IOException {
     String entries = "rows/journal_entry.jsonl";
-    refused("is not as its manifest says", tampered(entries, text -> text + " ", false));
+    refused("does not match the manifest", tampered(entries, text -> text + " ", false));
     refused(
-        "Its record is not as it was written",
+        "audit trail is not intact",
         tampered(entries, text -> text.replaceFirst("panel-notified", "panel-notifieD"), true));
     refused(
-        "what differs are names or addresses of people",
+        "the changes are in people's names",
         tampered(
             "rows/person.jsonl", text -> text.replace("Hannah O’Neill", "Anna O’Neill"), true));
-    refused(
-        "a file that an export does not have", tampered("../../etc/cron.d/x", text -> "x", true));
+    refused("an unexpected file", tampered("../../etc/cron.d/x", text -> "x", true));
     refused("“rows/../x.jsonl”", tampered("rows/../x.jsonl", text -> "{}", true));
     refused(
         "a row of another partnership: line 2 of “person”",
@@ -248,9 +247,9 @@ class MovedPartnershipTest {
             text -> text.replaceFirst("\"schema\":[0-9]+", "\"schema\":999"),
             true));
     refused(
-        "what this release does not know of “person”: [mood]",
+        "columns unknown to this release in “person”: [mood]",
         tampered("rows/person.jsonl", text -> text.replace("{", "{\"mood\":\"x\","), true));
-    refused("rows that this release does not know", tampered("rows/moods.jsonl", text -> "", true));
+    refused("tables unknown to this release", tampered("rows/moods.jsonl", text -> "", true));
     refused(
         "cannot be read as a zip file. Check that",
         Files.writeString(file.resolveSibling("x.zip"), "x"));

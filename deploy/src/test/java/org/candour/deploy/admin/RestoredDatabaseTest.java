@@ -350,7 +350,7 @@ class RestoredDatabaseTest {
     String output = restored(backup, keys.toString());
     assertTrue(output.startsWith("0 "), output);
     assertTrue(output.contains("erased again when the service starts"), output);
-    assertTrue(restored(backup, keys.toString()).contains("never writes over anything"));
+    assertTrue(restored(backup, keys.toString()).contains("never overwrites data"));
     migrate();
     assertTrue(verified(to.heads()).startsWith("0 "), "before the first start");
 
@@ -386,7 +386,7 @@ class RestoredDatabaseTest {
     Path another = from.home().folder().resolve("another.key");
     Files.write(another, Base64.getEncoder().encode(new byte[32]));
     String closed = startupReport(url, another);
-    assertTrue(closed.contains("does not open by the key in candour.files.key"), closed);
+    assertTrue(closed.contains("cannot be decrypted with the key in candour.files.key"), closed);
     String off = startupReport(url + ",timestamp=1000000000", from.filesKey());
     assertTrue(off.matches("The clocks .* are \\d+ seconds apart\\. .*"), off);
   }
@@ -418,22 +418,23 @@ class RestoredDatabaseTest {
 
   private static void bad_backups_are_refused() throws Exception {
     assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)));
-    assertTrue(backedUp(backup, keys.resolve("x")).contains("already. Name a folder"));
-    assertTrue(backedUp(backup.resolveSibling("x"), keys).contains("another folder for the keys"));
+    assertTrue(backedUp(backup, keys.resolve("x")).contains(". Specify a new directory."));
+    assertTrue(backedUp(backup.resolveSibling("x"), keys).contains("a new directory for the keys"));
     refused("There is no backup in", backup.resolveSibling("nowhere"));
-    refused("cut off", tampered("manifest.txt", ""));
-    refused("heads/kent.heads is not as manifest.txt says", tampered("heads/kent.heads", "x"));
+    refused("interrupted", tampered("manifest.txt", ""));
+    refused("heads/kent.heads does not match manifest.txt", tampered("heads/kent.heads", "x"));
     String about = Files.readString(backup.resolve("backup.json"));
     refused(
         "by a newer release",
         tamperedWithManifest(
             "backup.json", about.replaceFirst("\"schema\":[0-9]+", "\"schema\":999")));
     Path fewer = tamperedWithManifest("rows/subject.jsonl.gz", "");
-    refused("its seal does not hold", fewer);
+    refused("its signature is invalid", fewer);
     assertTrue(restored(fewer, "no-keys").contains("rows of “subject” are missing"));
     assertTrue(
-        restored(backup, keys.resolve("nowhere").toString()).contains("no attached file opens"));
-    assertThrows(IllegalStateException.class, RestoredDatabaseTest::migrate, "it was cut off");
+        restored(backup, keys.resolve("nowhere").toString())
+            .contains("Attachments cannot be decrypted"));
+    assertThrows(IllegalStateException.class, RestoredDatabaseTest::migrate, "it was interrupted");
   }
 
   private static void refused(String because, Path folder) throws Exception {

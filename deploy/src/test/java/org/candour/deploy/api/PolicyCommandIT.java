@@ -75,8 +75,8 @@ class PolicyCommandIT {
   void is_validated_compared_and_its_examples_are_run_without_a_service() throws Exception {
     String policy = file("framework.yaml", text);
     file("examples.yaml", BundledFrameworks.examplesText(new PartnershipId("stockport"), 3));
-    policy(0, "Nothing is wrong with " + policy, "check", policy);
-    policy(0, " examples hold.", "examples", policy);
+    policy(0, "No errors in " + policy, "check", policy);
+    policy(0, " examples pass.", "examples", policy);
     String other = file("other.yaml", text.replaceFirst("(\n  referral: Form) A", "$1 B"));
     policy(0, "  + Referral: Form B", "compare", policy, other);
   }
@@ -98,8 +98,8 @@ class PolicyCommandIT {
     policy(1, "A version takes effect tomorrow", "propose", other, "--from", "2026-01-05");
     assertEquals(before, drafts());
 
-    String printed = policy(0, " waits for approval by", "propose", other, "--from", day);
-    String version = printed.replaceAll("(?s)^Version (\\d+) waits.*", "$1");
+    String printed = policy(0, " is awaiting approval by", "propose", other, "--from", day);
+    String version = printed.replaceAll("(?s)^Version (\\d+) is awaiting.*", "$1");
     String proposal = OURS + "/proposals/" + version;
     String sha256 = ben.get(proposal, "PolicyVersion").body().path("sha256").asText();
     ben.post(proposal + "/answer", "{'answer': 'approve', 'sha256': '" + sha256 + "'}")

@@ -142,7 +142,7 @@ class AuditTrailIT {
               && made.sitting().isPresent()) {
             byBodies++;
             String found = String.join("\n", ground.check(proof.get(), who.partnership()).found());
-            assertTrue(found.contains("is of people whose arrival stands"), found);
+            assertTrue(found.contains("matches the arrivals recorded"), found);
             String summary = DemoStoreFixture.file(proof.get(), "summary.txt");
             for (String says :
                 List.of("Decided: ", "Present: ", "Votes: ", "Facts as known then", "Rule ")) {

@@ -56,7 +56,7 @@ class BackupCommandIT {
       ExecutorService people = Executors.newSingleThreadExecutor();
       Future<List<String>> work = people.submit(() -> referring(service.baseUrl(), token, enough));
       before = List.of(erased, refer(service.baseUrl(), token));
-      run(0, "The record in it was checked", List.of(), home, "backup", backup.toString());
+      run(0, "Its audit trail was verified", List.of(), home, "backup", backup.toString());
       enough.set(true);
       assertFalse(work.get().isEmpty(), "people went on meanwhile");
       people.shutdown();
@@ -65,9 +65,9 @@ class BackupCommandIT {
       later = refer(service.baseUrl(), token);
       awaitSigned();
     }
-    run(2, "never writes over anything", List.of(), home, "restore", backup.toString());
+    run(2, "never overwrites data", List.of(), home, "restore", backup.toString());
     copy(home.resolve("heads"), other.resolve("heads"));
-    run(0, "Everything is here as it was", List.of(), other, "restore", backup.toString());
+    run(0, "Restored the backup of", List.of(), other, "restore", backup.toString());
     try (RunningService service = start(other)) {
       String token = token(service.baseUrl());
       for (String reference : before) {

@@ -44,9 +44,9 @@ class VerifyCommandIT {
       throws Exception {
     try (RunningService service = RunningService.start(home, RunningService.freePort(), Map.of())) {
       export(service);
-      verify().expect(2, "The record was not checked. ");
+      verify().expect(2, "The audit trail was not verified. ");
     }
-    verify().expect(0, "Partnership mk-together: as it was written.");
+    verify().expect(0, "Partnership mk-together: intact.");
     verify("kent").expect(0, "Partnership kent");
     verify("no-such-partnership").expect(2, "no-such-partnership");
     verify(exported.toString()).expect(0, "The key is the one in the file.");

@@ -81,9 +81,7 @@ class MonitoringIT extends AbstractHttpTestCase {
     assertSays(404, "Reference: " + id + ".", page);
     List<String> messages = logged(id).stream().map(line -> line.path("message").asText()).toList();
     assertEquals(1, messages.size(), messages::toString);
-    assertTrue(
-        messages.get(0).matches("Case\\w+\\.\\w+ was answered with 404 in \\d+ ms"),
-        messages.get(0));
+    assertTrue(messages.get(0).matches("Case\\w+\\.\\w+ returned 404 in \\d+ ms"), messages.get(0));
   }
 
   private static String scraped() throws IOException, InterruptedException {

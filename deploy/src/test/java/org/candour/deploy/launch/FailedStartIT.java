@@ -49,8 +49,7 @@ class FailedStartIT {
   void when_the_bind_address_is_not_local() throws Exception {
     String output = start(dist(), "-Dcandour.address=192.0.2.1", "-Dcandour.adress.public=x");
     assertTrue(output.contains("192.0.2.1"), output);
-    assertTrue(
-        output.contains("candour.adress.public, so nothing goes by it. Did you mean"), output);
+    assertTrue(output.contains("candour.adress.public is ignored. Did you mean"), output);
   }
 
   @Test
@@ -64,7 +63,7 @@ class FailedStartIT {
     Path keys = Files.createDirectories(home.resolve("keys"));
     Files.writeString(keys.resolve("heads.pem"), "-----BEGIN PRIVATE KEY-----\nMC4CAQ");
     String output = start(dist());
-    assertTrue(output.contains("heads.pem. Put back your copy of it"), output);
+    assertTrue(output.contains("heads.pem. Restore it from your copy"), output);
     assertFalse(Files.exists(home.resolve("database")), "nothing may be begun");
   }
 
@@ -72,7 +71,8 @@ class FailedStartIT {
   @Test
   void when_the_disk_is_full() throws Exception {
     String output = start(dist(), "-Dcandour.home=/proc/candour");
-    assertTrue(output.contains("The disk is full: 0 MB are free where /proc/candour lies"), output);
+    assertTrue(
+        output.contains("The disk is full: 0 MB free on the file system of /proc/candour"), output);
   }
 
   private String start(Path dist, String... settings) throws IOException, InterruptedException {

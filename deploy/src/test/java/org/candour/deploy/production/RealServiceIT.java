@@ -262,9 +262,8 @@ class RealServiceIT {
             .getMessage();
     assertTrue(
         output.contains(
-            "A demonstration lets anyone sign in as anyone, so it does not start while"
-                + " candour.db.url is set. Remove candour.demonstration, or start it without"
-                + " that."),
+            "Demo mode lets anyone sign in as any user, so it cannot start while"
+                + " candour.db.url is set. Remove candour.demonstration, or turn demo mode off."),
         output);
     assertEquals(before, service.database().contents());
   }

@@ -18,7 +18,7 @@ class DataDirectoryTest {
 
   @Test
   void below_the_folder_for_temporary_files_it_is_refused(@TempDir Path temporary) {
-    assertTrue(refusal(temporary.resolve("home")).contains("temporary files"));
+    assertTrue(refusal(temporary.resolve("home")).contains("temporary directory"));
   }
 
   @Test
@@ -27,7 +27,7 @@ class DataDirectoryTest {
     Path link = HOMES.resolve("link-to-temporary");
     Files.deleteIfExists(link);
     Files.createSymbolicLink(link, temporary);
-    assertTrue(refusal(link).contains("temporary files"));
+    assertTrue(refusal(link).contains("temporary directory"));
   }
 
   @Test

@@ -64,7 +64,7 @@ class MailSettingsTest {
     assertRefused("candour.mail.encryption", "CANDOUR_MAIL_ENCRYPTION", "ssl");
     assertRefused("candour.mail.password", "CANDOUR_MAIL_USER", "candour");
     assertRefused(
-        "could be read on its way",
+        "would be sent unencrypted",
         "CANDOUR_MAIL_USER",
         "candour",
         "CANDOUR_MAIL_PASSWORD",

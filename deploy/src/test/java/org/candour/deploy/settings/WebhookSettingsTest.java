@@ -29,6 +29,6 @@ class WebhookSettingsTest {
   @ValueSource(strings = {"https://cases.internal", "cases.internal:8443", "10.0.0.0/8", "a,,b"})
   void are_refused_if_they_are_not_host_names(String hosts) {
     StartupException refused = assertThrows(StartupException.class, () -> with(hosts));
-    assertTrue(refused.getMessage().contains("with commas"), refused::getMessage);
+    assertTrue(refused.getMessage().contains("comma-separated"), refused::getMessage);
   }
 }

@@ -56,7 +56,8 @@ record CaseExportBuilder(
     SignedTreeHead head =
         tx.repository(TreeHeadRepository.class)
             .newest(p)
-            .orElseThrow(() -> new IllegalStateException("no head of " + p + " is signed yet"));
+            .orElseThrow(
+                () -> new IllegalStateException("No tree head of " + p + " is signed yet"));
     PartnershipMerkleTree tree = new PartnershipMerkleTree();
     tx.repository(TreeHeadRepository.class).leaves(p).forEach(tree::put);
     List<JournalEntry> shown = new ExportEntrySelector(view, decision).entries();

@@ -84,9 +84,9 @@ public class RestoreRecovery {
   private void recover(Restore restore) throws IOException {
     if (!folder.pendingRestore().equals(Optional.of(restore.id()))) {
       throw new IllegalStateException(
-          "The database says that it was restored from a backup, and the folder of signed heads"
-              + " does not. Start the service first where it was restored, with the folder that was"
-              + " named then.");
+          "The database is marked as restored from a backup, but the tree head"
+              + " directory is not. Start the service first on the host where it was"
+              + " restored, with the directory used for the restore.");
     }
     for (PartnershipId partnership : heads.partnerships()) {
       recover(partnership, restore);

@@ -266,7 +266,7 @@ public class TreeHeadSigner {
                 storedCalendar.body().sha256()));
       }
       if (before.keySet().stream().anyMatch(k -> !k.startsWith("journal"))) {
-        throw new IntegrityException("a published text that was signed is gone");
+        throw new IntegrityException("a signed policy text is missing");
       }
     }
 
@@ -276,7 +276,7 @@ public class TreeHeadSigner {
         newLeaves.add(leaf);
       } else if (!signed.equals(leaf)) {
         throw new IntegrityException(
-            "the published text “" + leaf.key() + "” is another than was signed");
+            "the published text “" + leaf.key() + "” differs from the one that was signed");
       }
     }
 
@@ -291,7 +291,7 @@ public class TreeHeadSigner {
         }
       }
       if (!before.isEmpty()) {
-        throw new IntegrityException("a journal that was signed is gone");
+        throw new IntegrityException("a signed journal is missing");
       }
       List<String> subjects = new ArrayList<>(changed.keySet());
       if (!folder.hasErasureList(p.value())) {

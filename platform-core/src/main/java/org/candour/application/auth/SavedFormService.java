@@ -212,7 +212,7 @@ public class SavedFormService {
     try {
       return ByteString.of(JSON.writeValueAsBytes(content));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("texts can always be written", e);
+      throw new IllegalStateException("JSON serialisation failed", e);
     }
   }
 
@@ -220,7 +220,7 @@ public class SavedFormService {
     try {
       return JSON.readValue(opened.utf8(), Content.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("it was written by this class", e);
+      throw new IllegalStateException("Cannot parse a saved form", e);
     }
   }
 

@@ -25,8 +25,9 @@ public record SessionLimits(Duration idle, Duration longest, Duration warning, D
         || warning.compareTo(idle) >= 0
         || kept.compareTo(MINIMUM) < 0) {
       throw new IllegalArgumentException(
-          "candour.session.warning must be shorter than candour.session.idle, and that no longer"
-              + " than candour.session.longest; each is written like PT30M.");
+          "candour.session.warning must be shorter than candour.session.idle,"
+              + " which must not exceed candour.session.longest. Each is an ISO 8601"
+              + " duration such as PT30M.");
     }
   }
 

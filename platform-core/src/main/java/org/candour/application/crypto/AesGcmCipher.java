@@ -50,7 +50,7 @@ public final class AesGcmCipher {
       System.arraycopy(text, 0, all, nonce.length, text.length);
       return ByteString.of(all);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has AES in GCM", e);
+      throw new IllegalStateException("AES-GCM is not available in this JVM", e);
     }
   }
 
@@ -69,7 +69,7 @@ public final class AesGcmCipher {
     } catch (AEADBadTagException authenticationFailure) {
       return Optional.empty();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has AES in GCM", e);
+      throw new IllegalStateException("AES-GCM is not available in this JVM", e);
     }
   }
 

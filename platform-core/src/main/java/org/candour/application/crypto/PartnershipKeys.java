@@ -23,7 +23,7 @@ public record PartnershipKeys(ByteString secret) {
       String label = "candour " + purpose + " 1 " + partnership;
       return new SecretKeySpec(mac.doFinal(label.getBytes(StandardCharsets.UTF_8)), "AES");
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HMAC with SHA-256", e);
+      throw new IllegalStateException("HMAC-SHA256 is not available in this JVM", e);
     }
   }
 

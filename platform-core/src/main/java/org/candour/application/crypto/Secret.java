@@ -52,7 +52,7 @@ public final class Secret {
       mac.init(new SecretKeySpec(words.getBytes(StandardCharsets.US_ASCII), "HmacSHA256"));
       return mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HMAC with SHA-256", e);
+      throw new IllegalStateException("HMAC-SHA256 is not available in this JVM", e);
     }
   }
 
@@ -66,7 +66,7 @@ public final class Secret {
     try {
       return ByteString.of(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 

@@ -127,7 +127,7 @@ record AttachFileHandler(
         .tx()
         .repository(FileRepository.class)
         .attach(change.partnership(), taken.id(), subject, place)) {
-      throw new IllegalStateException("a file that was taken in is not there");
+      throw new IllegalStateException("Uploaded file not found");
     }
     return place;
   }

@@ -206,8 +206,7 @@ public class AttachmentService {
           FileCipher.of(row.id(), row.key().orElseThrow(), vault.keys().of(partnership));
       return new OpenedFile(file, new EncryptedFile(partnership, row, seal, chunkStore(row)));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(
-          "a file cannot be opened with the key that candour.files.key names", e);
+      throw new IllegalStateException("Cannot decrypt a file with the key in candour.files.key", e);
     }
   }
 
@@ -216,7 +215,8 @@ public class AttachmentService {
         ? vault
             .outside()
             .orElseThrow(
-                () -> new IllegalStateException("the store that holds this file is not set"))
+                () ->
+                    new IllegalStateException("The external store for this file is not configured"))
         : new DatabaseChunkStore(store);
   }
 

@@ -54,7 +54,8 @@ public record ClamAvClient(InetSocketAddress address) {
         to.write("zINSTREAM\0".getBytes(StandardCharsets.US_ASCII));
         out = to;
       } catch (IOException e) {
-        LOG.warning(() -> "the scanner at " + address + " cannot be reached: " + e.getMessage());
+        LOG.warning(
+            () -> "The virus scanner at " + address + " cannot be reached: " + e.getMessage());
       }
     }
 
@@ -90,7 +91,7 @@ public record ClamAvClient(InetSocketAddress address) {
         }
         return read(line(from.getInputStream()));
       } catch (IOException e) {
-        LOG.log(Level.WARNING, "the scanner did not answer", e);
+        LOG.log(Level.WARNING, "The virus scanner did not respond", e);
         return ScanResult.NONE;
       }
     }
@@ -115,7 +116,7 @@ public record ClamAvClient(InetSocketAddress address) {
             true,
             Optional.of(line.substring("stream: ".length(), line.length() - " FOUND".length())));
       }
-      LOG.warning(() -> "the scanner did not look at a file: " + line);
+      LOG.warning(() -> "The virus scanner did not scan a file: " + line);
       return ScanResult.NONE;
     }
 
@@ -126,7 +127,7 @@ public record ClamAvClient(InetSocketAddress address) {
         try {
           open.close();
         } catch (IOException e) {
-          LOG.log(Level.FINE, "the connection to the scanner did not close", e);
+          LOG.log(Level.FINE, "Cannot close the connection to the virus scanner", e);
         }
       }
     }

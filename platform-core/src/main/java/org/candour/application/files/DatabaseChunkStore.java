@@ -27,7 +27,7 @@ record DatabaseChunkStore(Store store) implements ChunkStore {
     return store
         .inIdempotentTransaction(
             tx -> tx.repository(FileRepository.class).chunk(partnership, file, number))
-        .orElseThrow(() -> new IOException("piece " + number + " of a file is not there"));
+        .orElseThrow(() -> new IOException("Chunk " + number + " of a file is missing"));
   }
 
   /** Does nothing, because chunks are deleted with their file's row. */

@@ -22,7 +22,7 @@ record EncryptedFile(PartnershipId p, FileRow row, FileCipher seal, ChunkStore p
       byte[] sealed = pieces.get(p, row.id(), number).array();
       return seal.decrypt(number, number == row.pieces() - 1, sealed);
     } catch (GeneralSecurityException e) {
-      throw new IOException("piece " + number + " of a file is not as it was kept", e);
+      throw new IOException("Chunk " + number + " of a file failed its integrity check", e);
     }
   }
 }

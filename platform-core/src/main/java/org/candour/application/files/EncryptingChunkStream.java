@@ -59,7 +59,7 @@ final class EncryptingChunkStream extends OutputStream {
     try {
       chunks.put(p, id, put, ByteString.of(seal.encrypt(put, last, chunk, filled)));
     } catch (GeneralSecurityException e) {
-      throw new IOException("a file could not be sealed", e);
+      throw new IOException("File encryption failed", e);
     }
     put++;
     filled = 0;

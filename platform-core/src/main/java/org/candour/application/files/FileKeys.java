@@ -20,7 +20,7 @@ public record FileKeys(ByteString secret) {
 
   public FileKeys {
     if (secret.length() < MIN_SECRET_LENGTH) {
-      throw new IllegalArgumentException("the secret for files is too short");
+      throw new IllegalArgumentException("The file encryption key is too short");
     }
   }
 

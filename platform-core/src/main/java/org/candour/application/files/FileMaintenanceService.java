@@ -103,7 +103,7 @@ public class FileMaintenanceService {
       }
       return look.isConnected(); // a file too large for the scanner must not block the others
     } catch (IOException | GeneralSecurityException e) {
-      LOG.log(Level.WARNING, "a file could not be read for the scanner", e);
+      LOG.log(Level.WARNING, "Cannot read a file for virus scanning", e);
       return true;
     }
   }

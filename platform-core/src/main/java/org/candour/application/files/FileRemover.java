@@ -22,7 +22,7 @@ record FileRemover(PartnershipId p, Store store, FileStorageConfig vault) {
   void remove(String id, boolean outside, int pieces) {
     Optional<ChunkStore> elsewhere = outside ? vault.outside() : Optional.empty();
     if (outside && elsewhere.isEmpty()) {
-      LOG.warning("files are left in a store that is no longer set");
+      LOG.warning("Files remain in an external store that is no longer configured");
       return;
     }
     try {
@@ -31,7 +31,7 @@ record FileRemover(PartnershipId p, Store store, FileStorageConfig vault) {
       }
       store.inTransactionWithRetry(tx -> tx.repository(FileRepository.class).remove(p, id));
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "a file could not be removed; it is tried again in an hour", e);
+      LOG.log(Level.WARNING, "Cannot delete a file; retrying in an hour", e);
     }
   }
 }

@@ -38,12 +38,12 @@ public record StoredFileService(Store store, FileStorageConfig vault) {
         store
             .inTransactionWithRetry(tx -> tx.repository(FileRepository.class).find(partnership, id))
             .filter(fileRow -> fileRow.key().isPresent())
-            .orElseThrow(() -> new IOException("a file is gone"));
+            .orElseThrow(() -> new IOException("File not found"));
     try {
       FileCipher seal = FileCipher.of(id, row.key().orElseThrow(), vault.keys().of(partnership));
       new EncryptedFile(partnership, row, seal, chunkStore(row.outside())).writeTo(out);
     } catch (GeneralSecurityException e) {
-      throw new IOException("a file cannot be opened with the key that candour.files.key names", e);
+      throw new IOException("Cannot decrypt a file with the key in candour.files.key", e);
     }
   }
 
@@ -81,7 +81,7 @@ public record StoredFileService(Store store, FileStorageConfig vault) {
     try {
       return seal.wrappedKey(vault.keys().of(partnership));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a file could not be sealed", e);
+      throw new IllegalStateException("File encryption failed", e);
     }
   }
 

@@ -63,7 +63,7 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
       kept = true;
       return taken;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a file could not be sealed", e);
+      throw new IllegalStateException("File encryption failed", e);
     } finally {
       if (!kept) {
         new FileRemover(p, store, vault).remove(id, vault.outside().isPresent(), chunkCount.get());
@@ -140,7 +140,7 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
           try {
             return seal.decrypt(number, number == last, pieces.get(p, id, number).array());
           } catch (GeneralSecurityException e) {
-            throw new IOException("piece " + number + " of a file is not as it was kept", e);
+            throw new IOException("Chunk " + number + " of a file failed its integrity check", e);
           }
         });
   }

@@ -91,7 +91,7 @@ public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
     }
     for (Erasure value : values) {
       if (!tx.journals().erase(p, subject, value.value(), now)) {
-        throw new IllegalStateException("what was to be erased was not there");
+        throw new IllegalStateException("The personal value to erase was not found");
       }
       if (value.field().equals(AttachedFile.HASH)) {
         tx.repository(FileRepository.class).erase(p, subject, value.place());

@@ -134,7 +134,7 @@ public class PackPdfGenerator {
       ended = generate(partnership, pack, asked, worker);
     } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
       // the message may quote the pack, so it is not logged
-      LOG.log(Level.WARNING, "a pack could not be made: {0}", e.getClass().getName());
+      LOG.log(Level.WARNING, "Pack generation failed: {0}", e.getClass().getName());
       if (e instanceof IOException) {
         ended =
             asked.failed(

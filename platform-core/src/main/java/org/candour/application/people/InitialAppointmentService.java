@@ -85,7 +85,9 @@ public class InitialAppointmentService {
           });
     } catch (RollbackException undone) {
       throw new IllegalStateException(
-          partnership + ": the first people cannot be appointed. " + reasons(undone.outcome()),
+          partnership
+              + ": the initial administrators cannot be appointed. "
+              + reasons(undone.outcome()),
           undone);
     }
   }

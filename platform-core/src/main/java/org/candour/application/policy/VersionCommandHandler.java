@@ -270,7 +270,7 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
     PolicyText policy = desk.newest(draft);
     ByteString text = ByteString.utf8(policy.text());
     if (!text.sha256().hex().equals(approveVersion.text())) {
-      throw new IllegalStateException("the text that was sent is not the one in store");
+      throw new IllegalStateException("The submitted policy text differs from the stored text");
     }
     desk.texts().framework(text); // check that it still parses, in case the service was upgraded
     desk.request()

@@ -15,7 +15,7 @@ public final class RollbackException extends RuntimeException {
   }
 
   private RollbackException(Outcome<?> outcome, Optional<String> about) {
-    super("nothing was written", null, false, false);
+    super("Transaction rolled back", null, false, false);
     this.outcome = Optional.of(outcome);
     this.about = about;
   }

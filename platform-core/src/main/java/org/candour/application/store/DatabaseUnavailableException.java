@@ -19,7 +19,7 @@ public final class DatabaseUnavailableException extends RuntimeException {
    *     response was lost
    */
   public DatabaseUnavailableException(Throwable cause, boolean rolledBack) {
-    super("the database does not answer", cause);
+    super("Database unavailable", cause);
     this.undone = rolledBack;
   }
 

@@ -61,7 +61,7 @@ public record WebhookMessage(
     try {
       return JSON.writeValueAsString(all);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("texts can always be written", e);
+      throw new IllegalStateException("JSON serialisation failed", e);
     }
   }
 

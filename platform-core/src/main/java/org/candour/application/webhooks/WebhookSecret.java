@@ -41,7 +41,7 @@ public record WebhookSecret(ByteString key) {
           mac.doFinal((id + "." + second + "." + body).getBytes(StandardCharsets.UTF_8));
       return "v1," + Base64.getEncoder().encodeToString(signed);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HMAC with SHA-256", e);
+      throw new IllegalStateException("HMAC-SHA256 is not available in this JVM", e);
     }
   }
 

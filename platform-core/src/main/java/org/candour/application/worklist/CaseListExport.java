@@ -68,7 +68,8 @@ record CaseListExport(QueryRunner queries, TenantUser who, String text, List<Str
    * file is not mistaken for a complete one.
    */
   static IOException accessLost() {
-    return new IOException("whoever asked for this list holds nothing here any more");
+    return new IOException(
+        "The user who requested this export no longer has a role in the partnership");
   }
 
   private void write(SpreadsheetWriter.Sheet sheet, List<ListRows.CaseRow> rows)

@@ -68,7 +68,7 @@ record BackupFolder(Path path, Map<String, String> written) {
     Path folder = path.toAbsolutePath().normalize();
     if (Files.exists(folder)) {
       throw new ImportException(
-          "There is something at " + folder + " already. Name a folder that is not there yet.");
+          "Something already exists at " + folder + ". Specify a new directory.");
     }
     return new BackupFolder(createPrivateDirectory(folder), new TreeMap<>());
   }
@@ -129,14 +129,14 @@ record BackupFolder(Path path, Map<String, String> written) {
     if (!Files.exists(folder.resolve(MANIFEST))) {
       throw new ImportException(
           Files.exists(folder.resolve("rows"))
-              ? "This backup is not whole: making it was cut off. Take another one."
+              ? "This backup is incomplete: it was interrupted. Use another backup."
               : "There is no backup in " + folder + ".");
     }
     Map<String, String> manifest = new TreeMap<>();
     for (String line : Files.readAllLines(folder.resolve(MANIFEST))) {
       Matcher matcher = MANIFEST_LINE.matcher(line);
       if (!matcher.matches() || !folder.resolve(matcher.group(2)).normalize().startsWith(folder)) {
-        throw new ImportException("Its manifest.txt was changed. Take another backup.");
+        throw new ImportException("The backup's manifest.txt was changed. Use another backup.");
       }
       manifest.put(matcher.group(2), matcher.group(1));
     }
@@ -163,8 +163,8 @@ record BackupFolder(Path path, Map<String, String> written) {
       throw new ImportException(
           "This backup was changed or damaged: "
               + String.join(", ", other)
-              + (other.size() == 1 ? " is" : " are")
-              + " not as manifest.txt says. Take another one.");
+              + (other.size() == 1 ? " does" : " do")
+              + " not match manifest.txt. Use another backup.");
     }
   }
 

@@ -78,8 +78,8 @@ public final class DatabaseBackup {
       if (!keys.equals(ServiceKeyFiles.NONE)) {
         to.println(
             own.copyTo(Path.of(keys).toAbsolutePath().normalize())
-                ? "The keys are in " + keys + ". Keep the two folders in different places."
-                : "The keys are not on this computer, so they were not copied.");
+                ? "The keys are in " + keys + ". Store the two directories in separate places."
+                : "The keys are not on this host, so they were not copied.");
       }
       begun.get().finish();
       return intact ? EXIT_OK : EXIT_NOT_INTACT;
@@ -128,11 +128,11 @@ public final class DatabaseBackup {
             + folder.path()
             + ": "
             + String.format(Locale.UK, "%,d", all)
-            + " rows, read again after they were written.");
+            + " rows, verified by reading them back.");
     if (faulty.isEmpty()) {
-      to.println("The record in it was checked, and is as it was written.");
+      to.println("Its audit trail was verified and is intact.");
     } else {
-      to.println("The record in it is NOT as it was written. Keep earlier backups.");
+      to.println("Its audit trail is NOT intact. Keep earlier backups.");
       faulty.forEach(verificationReport -> verificationReport.lines().forEach(to::println));
     }
     return faulty.isEmpty();

@@ -110,7 +110,7 @@ public final class DatabaseRestore {
       ArchiveSignature.State seal = backup.verifySignature(own.trusted(copies));
       if (seal == ArchiveSignature.State.BROKEN) {
         throw new ImportException(
-            "This backup was changed: its seal does not hold. Take another one.");
+            "This backup was changed: its signature is invalid. Use another backup.");
       }
       DatabaseRestore restore = new DatabaseRestore(connection, backup, about);
       List<String> newer = restore.checkExternalHeads(Path.of(heads));
@@ -123,14 +123,15 @@ public final class DatabaseRestore {
       restore.printSummary(to, intact, newer, heads, keepSchema);
       if (seal == ArchiveSignature.State.UNKNOWN) {
         to.println(
-            "It has no seal, or the key of its seal is not here. So it is not known whether names and lists in it were changed.");
+            "The backup is unsigned, or its signing key is not available, so changes"
+                + " to names and lists in it cannot be detected.");
       }
       return intact ? EXIT_OK : EXIT_NOT_INTACT;
     } catch (ImportException e) {
       to.println("Nothing was restored. " + e.getMessage());
     } catch (SQLException | IOException | RuntimeException e) {
       to.println("Nothing was restored. " + e.getMessage());
-      to.println("When that is mended, run the same command again.");
+      to.println("Fix the problem, then run the same command again.");
     }
     return EXIT_FAILED;
   }
@@ -148,10 +149,9 @@ public final class DatabaseRestore {
         long differs = Files.mismatch(copy, path);
         if (differs >= 0 && differs < Math.min(Files.size(copy), Files.size(path))) {
           throw new ImportException(
-              "The signed heads in "
+              "The signed tree heads in "
                   + path
-                  + " are not those that this backup goes on from. Move that folder elsewhere, and"
-                  + " keep it.");
+                  + " do not match this backup's history. Move that directory elsewhere, and keep it.");
         }
         known.add(name(copy).replace(".heads", ""));
       }
@@ -187,7 +187,8 @@ public final class DatabaseRestore {
       return;
     }
     if (!tables.contains("flyway_schema_history")) {
-      throw new ImportException("This database has tables of something else. Name an empty one.");
+      throw new ImportException(
+          "This database contains tables that are not Candour's. Specify an empty database.");
     }
     boolean cutOff =
         tables.contains("restored") && new SqlRestoreRepository(sql).hasInterruptedRestore();
@@ -197,9 +198,9 @@ public final class DatabaseRestore {
             : List.of();
     if (!cutOff && !partnershipNames.isEmpty()) {
       throw new ImportException(
-          "There are partnerships here already: "
+          "The database already contains partnerships: "
               + String.join(", ", partnershipNames)
-              + ". A restore never writes over anything. Name an empty home or database.");
+              + ". A restore never overwrites data. Specify an empty data directory or database.");
     }
     drop(tables);
   }
@@ -297,7 +298,8 @@ public final class DatabaseRestore {
     }
     if (!faulty.isEmpty() && about.path("holds").asBoolean()) {
       throw new ImportException(
-          "This backup was changed: its record was as it was written, and is not any more.\n"
+          "This backup was changed: its audit trail was intact when it was made,"
+              + " and no longer is.\n"
               + String.join("\n", faulty));
     }
     return faulty.isEmpty();
@@ -311,44 +313,41 @@ public final class DatabaseRestore {
     }
     String made = LondonTime.format(Instant.parse(about.path("made").asText()));
     to.println(
-        "Everything is here as it was on "
-            + made
-            + ": "
-            + String.format(Locale.UK, "%,d", rows)
-            + " rows.");
+        "Restored the backup of " + made + ": " + String.format(Locale.UK, "%,d", rows) + " rows.");
     to.println(
         intact
-            ? "Its record was checked, and is as it was written."
-            : "Its record is NOT as it was written, as when the backup was made. See verify.");
+            ? "The audit trail was verified and is intact."
+            : "The audit trail is NOT intact, and was not when the backup was made."
+                + " Run verify for details.");
     JsonNode log = about.path("log");
     if (!log.isEmpty()) {
       to.println(
-          "The binary log of the server that was backed up goes on "
+          "The source server's binary log continues "
               + (log.has("file")
                   ? "in " + log.path("file").asText() + " from " + log.path("position").asText()
                   : "after the transactions " + log.path("gtids").asText())
               + ". If you have it, apply it before the service is started.");
     }
     if (keepSchema) {
-      to.println(
-          "Its tables are those of the release that it was saved from. Start that one here.");
+      to.println("The schema is that of the release that was backed up. Start that release on it.");
     }
     to.println(erasureNotice(known, heads, keepSchema));
     to.println(
-        "Whoever lost an appointment since then has it again: have the people of each partnership"
-            + " looked through.");
+        "Appointments ended since the backup are active again: ask each"
+            + " partnership to review its people.");
   }
 
   private String erasureNotice(List<String> known, String heads, boolean keepSchema) {
     if (keepSchema && !schemaTracksRestores()) {
-      return "What was erased since then is here again, and that release does not erase it by"
-          + " itself. Ask each business unit what it erased since, and have it erased again.";
+      return "Data erased since the backup has been restored, and that release does"
+          + " not erase it again automatically. Ask each business unit to repeat its"
+          + " erasures.";
     }
     return known.isEmpty()
-        ? "Of what was erased since then nothing is known in "
+        ? "There is no erasure log in "
             + heads
-            + ", so it is here again. Ask each business unit what it erased since, and have it"
-            + " erased again."
-        : "What was erased since then is erased again when the service starts.";
+            + ", so data erased since the backup has been restored. Ask each business"
+            + " unit to repeat its erasures."
+        : "Data erased since the backup is erased again when the service starts.";
   }
 }

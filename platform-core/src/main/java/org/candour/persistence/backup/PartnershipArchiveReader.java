@@ -40,8 +40,8 @@ final class PartnershipArchiveReader implements AutoCloseable {
     } catch (IOException e) {
       throw new ImportException(
           file
-              + " cannot be read as a zip file. Check that it is there, that you may open it, and"
-              + " that all of it was copied.",
+              + " cannot be read as a zip file. Check that it exists, is readable and"
+              + " was copied completely.",
           e);
     }
   }
@@ -54,31 +54,28 @@ final class PartnershipArchiveReader implements AutoCloseable {
       if (!REQUIRED_FILES.contains(name)
           && !PartnershipArchiveFormat.ROWS.matcher(name).matches()) {
         throw new ImportException(
-            "It holds a file that an export does not have: “"
-                + name
-                + "”. Take the file as it was"
-                + " exported.");
+            "The archive contains an unexpected file: “" + name + "”. Use the original export.");
       }
       if (!found.add(name)) {
-        throw new ImportException("It holds the file “" + name + "” twice.");
+        throw new ImportException("The archive contains the file “" + name + "” twice.");
       }
     }
     if (!found.containsAll(REQUIRED_FILES)) {
-      throw new ImportException("This is no export of a whole partnership.");
+      throw new ImportException("The archive is not a partnership export.");
     }
     Map<String, String> manifest = manifest();
     found.remove(PartnershipArchiveFormat.MANIFEST);
     if (!found.equals(manifest.keySet())) {
       throw new ImportException(
-          "It was changed: the files in it are not those that its manifest lists. Take the file as"
-              + " it was exported.");
+          "The archive was changed: its files do not match its manifest. Use the"
+              + " original export.");
     }
     for (Map.Entry<String, String> listed : manifest.entrySet()) {
       if (!hash(listed.getKey()).equals(listed.getValue())) {
         throw new ImportException(
-            "It was changed: “"
+            "The archive was changed: “"
                 + listed.getKey()
-                + "” is not as its manifest says. Take the file as it was exported.");
+                + "” does not match the manifest. Use the original export.");
       }
     }
   }
@@ -89,7 +86,7 @@ final class PartnershipArchiveReader implements AutoCloseable {
     try (BufferedReader lines = lines(PartnershipArchiveFormat.MANIFEST)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         if (line.length() <= HASH_LENGTH + 2) {
-          throw new ImportException("Its manifest cannot be read.");
+          throw new ImportException("The archive's manifest cannot be read.");
         }
         manifest.put(line.substring(HASH_LENGTH + 2), line.substring(0, HASH_LENGTH));
       }

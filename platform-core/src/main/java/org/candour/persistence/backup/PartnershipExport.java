@@ -108,8 +108,9 @@ public final class PartnershipExport {
         return 2;
       }
       long rows = export.write(file, name.get(0));
-      to.println(name.get(0) + " is in " + file + ": " + rows + " rows.");
-      to.println("It holds personal values. Keep it as you keep the cases themselves.");
+      to.println(name.get(0) + " was exported to " + file + ": " + rows + " rows.");
+      to.println(
+          "The file contains personal data. Protect it as you protect the cases themselves.");
       return 0;
     } catch (SQLException | IOException | IllegalArgumentException e) {
       to.println("The partnership was not exported: " + e);
@@ -204,7 +205,7 @@ public final class PartnershipExport {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 }

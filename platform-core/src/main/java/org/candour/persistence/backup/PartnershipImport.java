@@ -101,20 +101,21 @@ public final class PartnershipImport {
       boolean sealed = work.verifySignature(about);
       connection.commit();
       work.copyHeads(heads);
-      to.println(about.path("name").asText() + " is here: " + rows + " rows.");
+      to.println(about.path("name").asText() + " was imported: " + rows + " rows.");
       to.println(
           sealed
-              ? "Everything in it is as it was exported, and its record as it was written."
-              : "Its record is as it was written. Names and addresses of people are not part of the"
-                  + " record, and could not be checked: this file has no seal by the key that signs"
-                  + " the record, as those of earlier releases. Have somebody look through the"
-                  + " people.");
-      to.println("Start the service, and everything opens as before.");
+              ? "The archive's signature is valid and its audit trail is intact."
+              : "The audit trail is intact. People's names and email addresses are"
+                  + " outside the audit trail and could not be verified: like exports from"
+                  + " earlier releases, this file is not signed with the audit trail's key."
+                  + " Ask the partnership to review its people.");
+      to.println("Start the service to use it.");
       return 0;
     } catch (ImportException e) {
       to.println("Nothing was imported. " + e.getMessage());
     } catch (SQLException | IOException | GeneralSecurityException | IllegalStateException e) {
-      to.println("Nothing was imported. The file does not fit this database: " + e.getMessage());
+      to.println(
+          "Nothing was imported. The file is not compatible with this database: " + e.getMessage());
     }
     return 2;
   }
@@ -125,13 +126,12 @@ public final class PartnershipImport {
     if (about.path("format").asInt() != PartnershipArchiveFormat.FORMAT
         || about.path("schema").asInt() > here) {
       throw new ImportException(
-          "It was exported by a newer release than this one. Bring this installation up to date"
-              + " first.");
+          "The archive was exported by a newer release. Upgrade this installation first.");
     }
     try {
       new PartnershipId(partnership);
     } catch (IllegalArgumentException e) {
-      throw new ImportException("It does not say whose it is.", e);
+      throw new ImportException("The archive does not identify its partnership.", e);
     }
     boolean open =
         !sql.query(
@@ -143,7 +143,7 @@ public final class PartnershipImport {
       throw new ImportException(
           "The partnership “"
               + partnership
-              + "” is on this installation already. An import never writes over one.");
+              + "” already exists on this installation. An import never overwrites a partnership.");
     }
   }
 
@@ -173,7 +173,7 @@ public final class PartnershipImport {
     unknownTables.removeAll(tables.keySet());
     if (!unknownTables.isEmpty()) {
       throw new ImportException(
-          "It holds rows that this release does not know: " + unknownTables + ".");
+          "The archive contains tables unknown to this release: " + unknownTables + ".");
     }
     long rows = 0;
     for (Map.Entry<String, List<Column>> table : tables.entrySet()) {
@@ -202,7 +202,11 @@ public final class PartnershipImport {
       List<Column> columns = all.stream().filter(c -> known.remove(c.name())).toList();
       if (!known.isEmpty()) {
         throw new ImportException(
-            "It holds what this release does not know of “" + table + "”: " + known + ".");
+            "The archive contains columns unknown to this release in “"
+                + table
+                + "”: "
+                + known
+                + ".");
       }
       try (TableRowStreamer.BatchInserter into =
           new TableRowStreamer(connection, table, columns).inserter()) {
@@ -211,7 +215,11 @@ public final class PartnershipImport {
           JsonNode row = RowJsonCodec.read(line);
           if (!row.path(TableCatalogue.WHOSE).asText().equals(partnership)) {
             throw new ImportException(
-                "It holds a row of another partnership: line " + number + " of “" + table + "”.");
+                "The archive contains a row of another partnership: line "
+                    + number
+                    + " of “"
+                    + table
+                    + "”.");
           }
           into.add(row, line.length());
         }
@@ -234,7 +242,7 @@ public final class PartnershipImport {
             .appendTo(checked);
     if (!checked.isIntact()) {
       throw new ImportException(
-          "Its record is not as it was written:\n" + String.join("\n", checked.lines()));
+          "The archive's audit trail is not intact:\n" + String.join("\n", checked.lines()));
     }
   }
 
@@ -245,9 +253,9 @@ public final class PartnershipImport {
     ArchiveSignature.State seal = ArchiveSignature.of(about, file.manifest(), keys);
     if (seal == ArchiveSignature.State.BROKEN) {
       throw new ImportException(
-          "It was changed after it was exported, and so was its manifest. Its record is as it was"
-              + " written: what differs are names or addresses of people, or lists. Take the file"
-              + " as it was exported.");
+          "The archive and its manifest were changed after export. The audit trail"
+              + " is intact, so the changes are in people's names, email addresses or"
+              + " lists. Use the original export.");
     }
     return seal == ArchiveSignature.State.HOLDS;
   }

@@ -59,9 +59,9 @@ final class RowJsonCodec {
         return read;
       }
     } catch (JsonProcessingException e) {
-      throw new ImportException("A line in it cannot be read as JSON.", e);
+      throw new ImportException("A line in the archive is not valid JSON.", e);
     }
-    throw new ImportException("A line in it is no row.");
+    throw new ImportException("A line in the archive is not a table row.");
   }
 
   /** Decodes a column's value for insertion. */

@@ -80,9 +80,10 @@ record ServiceKeyFiles(Path heads, Path files) {
   static void rejectExisting(String folder) throws ImportException {
     if (!folder.equals(NONE) && Files.exists(Path.of(folder))) {
       throw new ImportException(
-          "There is something at "
+          "Something already exists at "
               + folder
-              + " already. Name another folder for the keys, after that of the backup.");
+              + ". Specify a new directory for the keys, as the argument after the"
+              + " backup directory.");
     }
   }
 
@@ -123,8 +124,8 @@ record ServiceKeyFiles(Path heads, Path files) {
         throw new ImportException(
             "The key in "
                 + files
-                + " is not the one by which the attached files of this backup were encrypted. Move"
-                + " it away, and name the folder with the keys of the backup.");
+                + " is not the key that encrypted this backup's attachments. Move it away,"
+                + " and specify the directory with the backup's keys.");
       }
       return;
     }
@@ -138,10 +139,10 @@ record ServiceKeyFiles(Path heads, Path files) {
               + ATTACHMENT_KEY_FILE
               + ", is not in "
               + from.get()
-              + ". Without it no attached file opens. Name the folder with the keys after that of"
-              + " the backup. If they are lost, write "
+              + ". Attachments cannot be decrypted without it. Specify the keys"
+              + " directory after the backup directory. If the keys are lost, pass "
               + NONE
-              + " in its place: everything else opens.");
+              + " instead to restore everything else.");
     }
   }
 

@@ -90,7 +90,7 @@ record TableCatalogue(Map<String, List<Column>> columns) {
                                       || !all.containsKey(parent)))
               .toList();
       if (next.isEmpty()) {
-        throw new IllegalStateException("tables that each need the other: " + all.keySet());
+        throw new IllegalStateException("Circular foreign keys between tables: " + all.keySet());
       }
       next.forEach(table -> ordered.put(table, all.get(table)));
     }

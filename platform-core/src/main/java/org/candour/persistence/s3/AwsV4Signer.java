@@ -74,7 +74,7 @@ record AwsV4Signer(String region, String id, String secret) {
       mac.init(new SecretKeySpec(key, "HmacSHA256"));
       return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HMAC with SHA-256", e);
+      throw new IllegalStateException("HMAC-SHA256 is not available in this JVM", e);
     }
   }
 }

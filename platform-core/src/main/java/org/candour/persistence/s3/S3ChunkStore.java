@@ -75,7 +75,7 @@ public final class S3ChunkStore implements ChunkStore {
         break;
       }
     }
-    throw new IOException("the store for files answered " + method + " with status " + status);
+    throw new IOException("The S3 store responded to " + method + " with status " + status);
   }
 
   private HttpResponse<byte[]> sendOnce(String method, URI at, byte[] body) throws IOException {

@@ -129,7 +129,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId p) {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 
@@ -139,7 +139,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId p) {
         "The journal of " + attached.subject() + ", entry " + attached.place(),
         attached.place(),
         attached.there()
-            ? "the file that it attached is not as it was kept."
-            : "the file that it attached is gone, and nothing says that it was erased.");
+            ? "the attached file is corrupt or was changed."
+            : "the attached file is missing, and no erasure is recorded.");
   }
 }

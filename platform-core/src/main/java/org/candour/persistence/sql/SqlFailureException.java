@@ -47,7 +47,7 @@ public final class SqlFailureException extends RuntimeException {
   public static RuntimeException translate(RuntimeException failure, boolean rolledBack) {
     Optional<SQLException> cause = cause(failure);
     if (cause.filter(e -> isWriteConflict(e) || requiresNewConnections(e)).isPresent()) {
-      return new WriteConflictException("somebody else was first", cause.get());
+      return new WriteConflictException("Write conflict", cause.get());
     }
     return cause.filter(SqlFailureException::isUnavailable).isPresent()
         ? new DatabaseUnavailableException(cause.get(), rolledBack)

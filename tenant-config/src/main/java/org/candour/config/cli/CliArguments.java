@@ -29,9 +29,9 @@ record CliArguments(String subcommand, List<Path> files, Map<String, String> opt
       } else if (FLAGS.contains(argument.substring(2))) {
         options.put(argument.substring(2), "");
       } else if (!VALUE_OPTIONS.contains(argument.substring(2))) {
-        throw new UsageException("There is no option “" + argument + "”.");
+        throw new UsageException("Unknown option “" + argument + "”.");
       } else if (++i == arguments.size()) {
-        throw new UsageException("“" + argument + "” needs something behind it.");
+        throw new UsageException("“" + argument + "” requires a value.");
       } else {
         options.put(argument.substring(2), arguments.get(i));
       }
@@ -42,7 +42,7 @@ record CliArguments(String subcommand, List<Path> files, Map<String, String> opt
   /** Returns the file argument at the index, or fails with a usage error. */
   Path file(int index) {
     if (files.size() <= index) {
-      throw new UsageException("A file is missing.");
+      throw new UsageException("Missing file argument.");
     }
     return files.get(index);
   }
@@ -63,7 +63,7 @@ record CliArguments(String subcommand, List<Path> files, Map<String, String> opt
     try {
       return Files.readAllBytes(file);
     } catch (IOException e) {
-      throw new UsageException(file + " cannot be read. Check that you may open it.");
+      throw new UsageException(file + " cannot be read. Check its permissions.");
     }
   }
 }

@@ -29,7 +29,7 @@ record LocalPolicyCommands(PrintStream to) {
 
   int check(CliArguments given) {
     Optional<ValidPolicy> sound = loadWithExamples(given.file(0), given.examples());
-    sound.ifPresent(validPolicy -> to.println("Nothing is wrong with " + given.file(0) + "."));
+    sound.ifPresent(validPolicy -> to.println("No errors in " + given.file(0) + "."));
     return sound.isPresent() ? PolicyCommand.FINE : PolicyCommand.AGAINST;
   }
 
@@ -56,7 +56,7 @@ record LocalPolicyCommands(PrintStream to) {
     }
     List<ExampleResult> failing = all.stream().filter(result -> !result.passed()).toList();
     failing.forEach(result -> to.println(result.summary()));
-    to.println(all.size() - failing.size() + " of " + all.size() + " examples hold.");
+    to.println(all.size() - failing.size() + " of " + all.size() + " examples pass.");
     return failing.isEmpty() ? PolicyCommand.FINE : PolicyCommand.AGAINST;
   }
 
@@ -68,11 +68,11 @@ record LocalPolicyCommands(PrintStream to) {
     Optional<String> before = said(was);
     Optional<String> now = said(is);
     if (before.isEmpty() || now.isEmpty()) {
-      to.println("They can be compared once this is mended.");
+      to.println("Fix these errors before comparing.");
       return PolicyCommand.AGAINST;
     }
     if (!sound) {
-      to.println("Mend this first. Until then, what they say is told as far as it can be read:");
+      to.println("Fix these errors first. The comparison below covers only what could be parsed:");
     }
     print(DraftPolicies.between(before.get(), now.get()));
     return sound ? PolicyCommand.FINE : PolicyCommand.AGAINST;
@@ -95,7 +95,7 @@ record LocalPolicyCommands(PrintStream to) {
       said("+", changedSentence.is());
     }
     if (changes.isEmpty()) {
-      to.println("They say the same.");
+      to.println("No differences.");
     }
   }
 
@@ -149,7 +149,7 @@ record LocalPolicyCommands(PrintStream to) {
 
   private void print(Path file, FrameworkReadResult read) {
     read.defects().forEach(defect -> print(file, "", defect));
-    read.warnings().forEach(defect -> print(file, "to be looked at: ", defect));
+    read.warnings().forEach(defect -> print(file, "warning: ", defect));
   }
 
   private void print(Path file, String kind, FrameworkError defect) {

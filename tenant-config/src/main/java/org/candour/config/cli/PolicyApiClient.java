@@ -84,23 +84,22 @@ final class PolicyApiClient {
       return http.send(request, HttpResponse.BodyHandlers.ofByteArray());
     } catch (ConnectException | HttpConnectTimeoutException e) {
       throw new ServerUnreachableException(
-          "Nobody answers at "
+          "Cannot connect to "
               + baseUrl()
-              + ". Check that the service runs, and that CANDOUR_SERVICE is its address.",
+              + ". Check that the service is running and that CANDOUR_SERVICE is its URL.",
           e);
     } catch (HttpTimeoutException e) {
       throw new ServerUnreachableException(
           baseUrl()
-              + " did not answer within "
+              + " did not respond within "
               + TIMEOUT.toMinutes()
               + " minutes. Try again later.",
           e);
     } catch (SSLException e) {
       throw new ServerUnreachableException(
-          "There is no safe connection to "
+          "Cannot establish a TLS connection to "
               + baseUrl()
-              + ". Check that it is an address for https, and that this machine trusts its"
-              + " certificate.",
+              + ". Check that the URL serves HTTPS and that this machine trusts its certificate.",
           e);
     } catch (IOException e) {
       throw new ServerUnreachableException(notCandourMessage(), e);
@@ -118,12 +117,12 @@ final class PolicyApiClient {
       throw new ServerUnreachableException(
           "The service at "
               + baseUrl()
-              + " is starting, or is away for a moment. Try again in a minute.");
+              + " is starting or temporarily unavailable. Try again in a minute.");
     }
     if (status == NOT_SIGNED_IN) {
       throw new ServerUnreachableException(
-          "The service does not take your token: it has ended, or is for another service. Get a new"
-              + " one from your organisation's sign-in, and set CANDOUR_TOKEN to it.");
+          "The service rejected your token: it has expired or is for another"
+              + " service. Get a new one from your identity provider and set CANDOUR_TOKEN to it.");
     }
     if (responseBody.isEmpty() || (status >= 300 && !responseBody.get().has("title"))) {
       throw new ServerUnreachableException(notCandourMessage());
@@ -140,7 +139,7 @@ final class PolicyApiClient {
     } catch (JsonProcessingException e) {
       return Optional.empty();
     } catch (IOException e) {
-      throw new IllegalStateException("bytes can always be read", e);
+      throw new IllegalStateException("Cannot read the response body", e);
     }
   }
 
@@ -149,10 +148,10 @@ final class PolicyApiClient {
   }
 
   private String notCandourMessage() {
-    return "What answers at "
+    return "The server at "
         + baseUrl()
-        + " is no Candour service, or has only just been started. Try again in a minute. If it"
-        + " stays so, check CANDOUR_SERVICE.";
+        + " is not a Candour service, or is still starting. Try again in a minute."
+        + " If this persists, check CANDOUR_SERVICE.";
   }
 
   private URI uriFor(String path) {
@@ -168,21 +167,22 @@ final class PolicyApiClient {
     throw new UsageException(
         "“"
             + baseUrl()
-            + "” is no address of a service. Write CANDOUR_SERVICE with http:// or https://, such"
-            + " as https://candour.example.org.");
+            + "” is not a valid service URL. CANDOUR_SERVICE must start with http://"
+            + " or https://, such as https://candour.example.org.");
   }
 
   private String baseUrl() {
-    return requireSetting("address", "Set CANDOUR_SERVICE to the address of the service.")
+    return requireSetting("address", "Set CANDOUR_SERVICE to the URL of the service.")
         .replaceAll("/+$", "");
   }
 
   private String token() {
     String token =
-        requireSetting("token", "Set CANDOUR_TOKEN to a token of your organisation's sign-in.");
+        requireSetting(
+            "token", "Set CANDOUR_TOKEN to an access token from your identity provider.");
     if (!token.matches("[!-~]+")) {
       throw new UsageException(
-          "CANDOUR_TOKEN has blanks or signs that no token has. Copy it again.");
+          "CANDOUR_TOKEN contains spaces or invalid characters. Copy it again.");
     }
     return token;
   }

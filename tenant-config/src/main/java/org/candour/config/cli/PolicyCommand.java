@@ -21,16 +21,16 @@ public final class PolicyCommand {
 
   private static final String USAGE =
       """
-      Say what is to be done, and with which file:
-        check FRAMEWORK [--examples FILE]      what is wrong with it
-        examples FRAMEWORK [--examples FILE]   whether its examples hold, also those in examples.yaml
-                                               beside it
-        compare OLD NEW                        what the second says otherwise, in sentences
-        try FRAMEWORK                          what it would do to the cases that run
+      Usage: java -jar candour.jar policy COMMAND
+        check FRAMEWORK [--examples FILE]      validate the framework
+        examples FRAMEWORK [--examples FILE]   run its examples, including those in examples.yaml
+                                               in the same directory
+        compare OLD NEW                        describe the differences in sentences
+        try FRAMEWORK                          dry run against the open cases
         propose FRAMEWORK [--examples FILE] --from DAY [--summary TEXT] [--undo]
-                                               send it for approval, in force from that day; with
-                                               --undo also where it undoes what later versions changed
-      The last two need a service: set CANDOUR_SERVICE to its address and CANDOUR_TOKEN to a token of yours.
+                                               submit for approval, in force from that day;
+                                               --undo allows it to revert changes in later versions
+      The last two need a service: set CANDOUR_SERVICE to its URL and CANDOUR_TOKEN to your access token.
       """;
 
   private PolicyCommand() {}
@@ -52,7 +52,7 @@ public final class PolicyCommand {
         case "propose" -> new RemotePolicyCommands(service, out).propose(parsed);
         case "" -> throw new UsageException("Nothing was done.");
         default ->
-            throw new UsageException("“" + parsed.subcommand() + "” is none of what can be done.");
+            throw new UsageException("“" + parsed.subcommand() + "” is not a policy command.");
       };
     } catch (UsageException e) {
       out.println(e.getMessage());
@@ -60,7 +60,7 @@ public final class PolicyCommand {
     } catch (ServerUnreachableException e) {
       out.println(e.getMessage());
     } catch (IOException e) {
-      out.println("It could not be done: " + e);
+      out.println("Unexpected error: " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

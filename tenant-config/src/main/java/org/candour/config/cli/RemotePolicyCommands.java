@@ -42,7 +42,7 @@ final class RemotePolicyCommands {
             .option("from")
             .map(RemotePolicyCommands::parseDate)
             .orElseThrow(
-                () -> new UsageException("Say with --from from which day it is in force."));
+                () -> new UsageException("Specify the date it comes into force with --from."));
     Optional<Framework> sound = new LocalPolicyCommands(to).loadIfValid(file, given.examples());
     if (sound.isEmpty()) {
       return PolicyCommand.AGAINST;
@@ -63,8 +63,8 @@ final class RemotePolicyCommands {
       to.println(
           "Version "
               + version.path("version").asText()
-              + " waits for approval by somebody who did not write it. Once approved, it is in"
-              + " force from "
+              + " is awaiting approval by someone other than its author. Once approved,"
+              + " it is in force from "
               + LondonTime.format(LocalDate.parse(version.path("inForceFrom").asText()))
               + ".");
       if (version.has("nobodyApproves")) {
@@ -81,7 +81,9 @@ final class RemotePolicyCommands {
       return LocalDate.parse(typed.strip());
     } catch (DateTimeParseException e) {
       throw new UsageException(
-          "“" + typed + "” is no day. Write --from with year, month and day, such as 2027-04-01.");
+          "“"
+              + typed
+              + "” is not a valid date. Give --from as year-month-day, such as 2027-04-01.");
     }
   }
 
@@ -94,8 +96,8 @@ final class RemotePolicyCommands {
       to.println(
           "Your file is for the partnership “"
               + policy.partnership()
-              + "”. Check its line “partnership”, and that your token is of somebody who runs"
-              + " that one.");
+              + "”. Check its “partnership” key, and that your token belongs to a member"
+              + " of its business unit.");
     }
     return PolicyCommand.AGAINST;
   }
@@ -117,13 +119,13 @@ final class RemotePolicyCommands {
         tried = service.call("GET", trial, "application/yaml", new byte[0]);
       }
       if (!tried.path("sha256").asText().equals(begun)) {
-        to.println("Another text was tried with your account meanwhile. Try this one again.");
+        to.println("Another dry run was started with your account meanwhile. Run this one again.");
         return PolicyCommand.UNDONE;
       }
       if (tried.path("state").asText().equals("stopped")) {
         to.println(
-            "Not every case was tried. Somebody stopped it, or your text does not go together with"
-                + " what later versions changed. Compare it with the version in force.");
+            "The dry run did not cover every case. It was cancelled, or your text"
+                + " conflicts with changes in later versions. Compare it with the version in force.");
         return PolicyCommand.AGAINST;
       }
       printDryRun(tried);
@@ -148,16 +150,16 @@ final class RemotePolicyCommands {
       to.println("  " + change.path("says").asText() + overdue + ": " + cases);
     }
     for (JsonNode staying : tried.path("staying")) {
-      to.println("  Cannot go by it now: " + staying.path("says").asText());
+      to.println("  Cannot be migrated now: " + staying.path("says").asText());
     }
     if (tried.path("others").asInt() > 0) {
-      to.println("  And " + tried.path("others").asText() + " that do not open for you.");
+      to.println("  And " + tried.path("others").asText() + " that you do not have access to.");
     }
   }
 
   /** Decodes the file, detecting its encoding. The caller has already checked that it is text. */
   private static String decode(byte[] text) {
     return SavedTextCleaner.decode(text, new ErrorCollector())
-        .orElseThrow(() -> new UsageException("This is not text. Save it as plain text."));
+        .orElseThrow(() -> new UsageException("This is not a text file. Save it as plain text."));
   }
 }

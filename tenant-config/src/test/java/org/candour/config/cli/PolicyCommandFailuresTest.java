@@ -81,13 +81,15 @@ class PolicyCommandFailuresTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "503 | <h1>The service is starting</h1> | 2 | is starting, or is away for a moment. Try"
-            + " again",
-        "404 | '' | 2 | has only just been started. Try again in a minute",
-        "200 | <h1>Welcome</h1> | 2 | is no Candour service",
-        "401 | " + PROBLEM + " | 2 | The service does not take your token",
+        "503 | <h1>The service is starting</h1> | 2 | is starting or temporarily"
+            + " unavailable. Try again",
+        "404 | '' | 2 | is still starting. Try again in a minute",
+        "200 | <h1>Welcome</h1> | 2 | is not a Candour service",
+        "401 | " + PROBLEM + " | 2 | The service rejected your token",
         "500 | " + PROBLEM + " | 2 | It was refused. So it is.",
-        "404 | " + PROBLEM + " | 1 | Your file is for the partnership “fenmoor”. Check its line",
+        "404 | "
+            + PROBLEM
+            + " | 1 | Your file is for the partnership “fenmoor”. Check its “partnership” key",
         "403 | " + PROBLEM + " | 1 | It was refused. So it is."
       })
   void reports_an_unexpected_response(int answers, String with, int code, String says)
@@ -103,7 +105,8 @@ class PolicyCommandFailuresTest {
     body = "{'version': 4, 'inForceFrom': '2027-04-01', 'nobodyApproves': 'Nobody is left.'}";
     body = body.replace('\'', '"');
     assertEquals(PolicyCommand.FINE, run(here(), "a.b.c", "propose", "--from", "2027-04-01"), said);
-    assertTrue(said.startsWith("Version 4 waits") && said.contains("\nNobody is left."), said);
+    assertTrue(
+        said.startsWith("Version 4 is awaiting") && said.contains("\nNobody is left."), said);
   }
 
   @Test
@@ -122,7 +125,7 @@ class PolicyCommandFailuresTest {
   @Test
   void explains_the_date_format() throws IOException {
     assertEquals(PolicyCommand.UNDONE, run(here(), "a.b.c", "propose", "--from", "1/4/2027"), said);
-    assertTrue(said.startsWith("“1/4/2027” is no day. Write --from with"), said);
+    assertTrue(said.startsWith("“1/4/2027” is not a valid date. Give --from as"), said);
   }
 
   @Test
@@ -130,16 +133,16 @@ class PolicyCommandFailuresTest {
     String gone = here();
     server.stop(0);
     assertEquals(PolicyCommand.UNDONE, tried(gone, "a.b.c"), said);
-    assertTrue(said.startsWith("Nobody answers at " + gone + ". Check that"), said);
+    assertTrue(said.startsWith("Cannot connect to " + gone + ". Check that"), said);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "localhost:8080, a.b.c, Write CANDOUR_SERVICE with http://",
-    "candour.example.org, a.b.c, Write CANDOUR_SERVICE with http://",
-    "http://local host, a.b.c, Write CANDOUR_SERVICE with http://",
-    "http://localhost, a b, CANDOUR_TOKEN has blanks",
-    "'', a.b.c, Set CANDOUR_SERVICE to the address"
+    "localhost:8080, a.b.c, CANDOUR_SERVICE must start with http://",
+    "candour.example.org, a.b.c, CANDOUR_SERVICE must start with http://",
+    "http://local host, a.b.c, CANDOUR_SERVICE must start with http://",
+    "http://localhost, a b, CANDOUR_TOKEN contains spaces",
+    "'', a.b.c, Set CANDOUR_SERVICE to the URL"
   })
   void says_what_is_wrong_with_the_settings(String address, String token, String says)
       throws IOException {

@@ -55,7 +55,7 @@ class PolicyCommandTest {
   void is_compared_in_sentences() throws IOException {
     String was = file("was.yaml", text);
     assertEquals(PolicyCommand.FINE, run("compare", was, was));
-    assertEquals("They say the same.", said.strip());
+    assertEquals("No differences.", said.strip());
     String now = file("now.yaml", text.replaceFirst("within: (\\d+) days", "within: 9$1 days"));
     assertEquals(PolicyCommand.FINE, run("compare", was, now));
     assertTrue(said.contains("  - ") && said.contains("  + "), said);
@@ -79,10 +79,10 @@ class PolicyCommandTest {
     String now = file("now.yaml", text.replaceFirst("level: refuse", "level: refues"));
     assertEquals(PolicyCommand.AGAINST, run("compare", was, now));
     assertTrue(said.startsWith(now + ":") && said.contains("“refues” is not one of"), said);
-    assertTrue(said.contains("Mend this first."), said);
+    assertTrue(said.contains("Fix these errors first."), said);
     String none = file("none.yaml", "name: [\n");
     assertEquals(PolicyCommand.AGAINST, run("compare", was, none));
-    assertTrue(said.endsWith("They can be compared once this is mended.\n"), said);
+    assertTrue(said.endsWith("Fix these errors before comparing.\n"), said);
   }
 
   @Test
@@ -92,7 +92,7 @@ class PolicyCommandTest {
     assertTrue(said.contains("There are no examples, neither below “examples” in " + sound), said);
     file("examples.yaml", BundledFrameworks.examplesText(BundledFrameworks.example(), 1));
     assertEquals(PolicyCommand.FINE, run("examples", sound), said);
-    assertTrue(said.matches("(?s).*[1-9][0-9]* of [1-9][0-9]* examples hold\\.\\s*"), said);
+    assertTrue(said.matches("(?s).*[1-9][0-9]* of [1-9][0-9]* examples pass\\.\\s*"), said);
   }
 
   @Test
@@ -110,6 +110,6 @@ class PolicyCommandTest {
     assertEquals(PolicyCommand.UNDONE, run("check", "no-such-file.yaml"));
     assertTrue(said.startsWith("There is no file no-such-file.yaml."), said);
     assertEquals(PolicyCommand.UNDONE, run("check", sound, "--loud"));
-    assertTrue(said.startsWith("There is no option “--loud”."), said);
+    assertTrue(said.startsWith("Unknown option “--loud”."), said);
   }
 }

@@ -97,13 +97,11 @@ public class OidcLoginController {
             () ->
                 new LoginFailedException(
                     LoginFailedException.Why.UNPROVEN,
-                    "what the issuer calls somebody (sub) has not 1 to "
-                        + PersonId.LONGEST
-                        + " characters"));
+                    "the subject claim (sub) must have 1 to " + PersonId.LONGEST + " characters"));
   }
 
   private Response failed(LoginFailedException why) {
-    LOG.log(Level.WARNING, why, () -> "nobody was signed in");
+    LOG.log(Level.WARNING, why, () -> "OIDC login failed");
     SignInFailedPage page = SignInFailedPage.of(why.why());
     return pages.show(page.status(), "auth/failed.vm", Page.plain(page.title()), page);
   }

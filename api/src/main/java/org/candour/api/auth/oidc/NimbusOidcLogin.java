@@ -186,7 +186,7 @@ public class NimbusOidcLogin implements OidcLogin {
   }
 
   private OidcSettings requireSettings() {
-    return settings.orElseThrow(() -> new IllegalStateException("no sign-in was named"));
+    return settings.orElseThrow(() -> new IllegalStateException("OIDC login is not configured"));
   }
 
   private OidcProviderClient provider() throws LoginFailedException {

@@ -49,6 +49,6 @@ record OidcSettings(
                 new IllegalStateException(
                     "Set "
                         + PublicUrl.SETTING
-                        + ": it is needed because candour.sign-in.client is set."));
+                        + ": it is required when candour.sign-in.client is set."));
   }
 }

@@ -47,7 +47,7 @@ public class ErrorPageMapper implements ExceptionMapper<Throwable> {
       return mapClientError(known.getResponse());
     }
     if (unavailable(failure)) {
-      LOG.warning("the database did not answer in time");
+      LOG.warning("Database unavailable or timed out");
       return Response.fromResponse(page(unavailable()))
           .header(HttpHeaders.RETRY_AFTER, DatabaseUnavailableException.SECONDS)
           .build();
