@@ -59,6 +59,10 @@ final class ApplicationBridge {
   }
 
   private static URL[] classPath(Installation installation) throws IOException {
+    if (!Files.isDirectory(installation.classes())) {
+      throw new IOException(
+          "the installation is incomplete: " + installation.classes() + " is missing");
+    }
     List<URL> urls = new ArrayList<>();
     urls.add(installation.classes().toUri().toURL());
     try (Stream<Path> files = Files.list(installation.libraries())) {

@@ -95,7 +95,7 @@ class DependencyDirectionTest {
   void only_entries_accepted_by_the_engine_are_appended() {
     noClasses()
         .that()
-        .doNotBelongToAnyOf(JournalWriter.class, Store.class)
+        .doNotBelongToAnyOf(JournalWriter.class, JournalRepository.class)
         .and()
         .doNotHaveSimpleName("RefusalChainWriter") // refusals are not accepted by the engine
         .should()

@@ -109,10 +109,10 @@ public record PeopleResponse(
   }
 
   /**
-   * Somebody was invited and has not come in.
+   * A pending invitation.
    *
-   * @param since when they were, the last time
-   * @param until when their link ends
+   * @param since when it was last issued
+   * @param until when its link expires
    * @param accountsToConfirm accounts that used the link and are waiting for the business unit
    */
   public record Invitation(Instant since, Instant until, List<AccountToConfirm> accountsToConfirm) {

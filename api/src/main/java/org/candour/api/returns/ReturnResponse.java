@@ -11,17 +11,17 @@ import org.candour.domain.form.Option;
 import org.candour.domain.time.EventTime;
 
 /**
- * The return of an agency, as its people see it.
+ * An agency's return, as seen by its staff.
  *
- * @param answers how it may be answered; empty: it is answered or not
- * @param asks what is asked besides
+ * @param answers the possible answers; empty if the return is simply made or not
+ * @param asks the further questions
  * @param readers who will be able to read it once it is sent
- * @param words what the business unit adds
- * @param saved what is saved and not sent
- * @param sent what was sent, as long as it is not taken back
- * @param agreedFirst whether a manager of the agency has to agree before it is sent
- * @param colleagues who can be asked to agree
- * @param word who was asked
+ * @param words the business unit's covering message
+ * @param saved the draft answers
+ * @param sent the submission, unless withdrawn
+ * @param agreedFirst whether an agency manager must approve it before it is sent
+ * @param colleagues the possible approvers
+ * @param word the approval request, if any
  */
 public record ReturnResponse(
     String reference,

@@ -29,6 +29,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.CloseableStore;
@@ -197,8 +198,13 @@ class AuditTrailIT {
         new AgencyCommand.NameAgencies("review-1", Set.of("safeguarding-children-unit"));
     DemoStoreFixture.done(casework.cases().execute(team, reference, named, CommandOptions.now()));
     CaseView seen = casework.cases().view(other, reference).orElseThrow();
-    Set<Long> partly = seen.partly();
-    assertEquals(1, partly.size());
+    long referral =
+        casework.cases().view(team, reference).orElseThrow().history().stream()
+            .filter(entry -> entry.what() instanceof ReviewOpened)
+            .findFirst()
+            .orElseThrow()
+            .place();
+    assertTrue(seen.history().stream().noneMatch(entry -> entry.place() == referral));
     assertFalse(seen.papers().get(0).against().isEmpty(), "they are told that it is for others");
     PaperView withheld =
         casework.cases().paper(other, reference, "review-1", "referral-form").orElseThrow();
@@ -214,7 +220,7 @@ class AuditTrailIT {
     assertTrue(papers.contains("PAPER Referral form true"), papers::toString);
     assertTrue(papers.contains("PAPER Referral form false"), papers::toString);
     assertEquals(2, papers.stream().filter(r -> r.startsWith("PAPER")).count());
-    String placeField = "\"place\":" + partly.iterator().next() + ",";
+    String placeField = "\"place\":" + referral + ",";
     CaseExportService.Download file = exports.ofCase(other, reference).orElseThrow();
     assertEquals(List.of(), ground.check(file, partnership).faults());
     assertFalse(DemoStoreFixture.file(file, "values.jsonl").contains(placeField));

@@ -101,6 +101,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("progress", "false");
     all.put("redact", "Sam Reed");
     all.put("items", "no-such-item"); // to erase
+    all.put("listStoredData:items", ""); // lists everything
     all.put("declarations", story.declares().isEmpty() ? none() : story.declares());
     all.putAll(
         new CaseParticipantsSetup(cast, base, last(aCase), mark)

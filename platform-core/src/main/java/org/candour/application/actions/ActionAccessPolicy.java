@@ -21,8 +21,8 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.validation.Authority;
 
 /**
- * Which actions somebody may see: those in their view of a case, and of any other case those that
- * are theirs to do. Nothing else of that case comes with them.
+ * Decides which actions a user may see: those in their view of a case and, for a case that they
+ * cannot open, only those that they own.
  */
 public record ActionAccessPolicy(RequestContext request) {
 

@@ -116,13 +116,13 @@ public class InvitationLinkService {
   }
 
   /**
-   * What a link is for.
+   * The details of an invitation link.
    *
-   * @param partnership its name; empty unless the link is open
-   * @param name of the person it was made for; empty unless the link is open
-   * @param first whether they run the partnership first
+   * @param partnership the partnership's name; empty unless the link is open
+   * @param name the invitee's name; empty unless the link is open
+   * @param first whether the invitee is the first administrator
    * @param needsConfirmation whether the signed-in account would have to wait for the business unit
-   * @param reasons why it cannot be used, with what to do
+   * @param reasons why the link cannot be used, with remedies
    */
   public record InvitationDetails(
       Standing standing,

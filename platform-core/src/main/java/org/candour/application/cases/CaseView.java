@@ -22,22 +22,23 @@ import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.text.CaseEntryFormatter;
 
 /**
- * A case as somebody sees it.
+ * A case as shown to a user.
  *
- * @param caller who sees it, with where they stand in the partnership
- * @param framework the version that the newest review goes by
- * @param frameworks every version
- * @param names the names of the people whom the entries name, by person id
- * @param unseen what is left out of it, since this person may not see it yet
- * @param withheld why answers are taken out of entries that are shown
- * @param partly the places of those entries
- * @param answered the places of answers that only those correct who gave them
- * @param theirs what of that which the case offers is for this person to do
- * @param papers the papers of its reviews, with who may see each
- * @param toDeclare what this person has to declare before anything of the case is shown
+ * @param caller the viewer, with their roles in the partnership
+ * @param framework the framework version that the newest review uses
+ * @param frameworks all framework versions
+ * @param names the names of the people mentioned in the entries, by person id
+ * @param unseen the parts omitted because the viewer may not see them yet
+ * @param withheld the reasons that answers are redacted from visible entries
+ * @param partly the sequence numbers of the redacted entries
+ * @param answered the sequence numbers of answers that only their authors may correct
+ * @param theirs the available actions that are assigned to the viewer
+ * @param papers the papers of the case's reviews, with who may see each
+ * @param toDeclare the declarations the viewer must make before any of the case is shown
  * @param limited the reviews that this person does not read in full
- * @param keeping what this person may say about who opens the case
- * @param tag changes with every entry: an act that rests on this view sends it back
+ * @param keeping the viewer's permissions to manage access to the case
+ * @param tag the version tag, which changes with every entry and is sent back for optimistic
+ *     locking
  */
 public record CaseView(
     Caller caller,

@@ -13,9 +13,9 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 
 /**
- * Which items of a meeting somebody is told of: those of reviews that they read in full, and those
- * they are invited to, while the item stands open and the meeting's day is not over. A conflict of
- * interest beats an invitation too.
+ * Decides which agenda items a user may see: those of reviews that they read in full, and those
+ * that they are invited to, until the item is concluded or the day of the meeting ends. A conflict
+ * of interest overrides an invitation.
  */
 record AgendaItemVisibility(RequestContext request) {
 

@@ -5,15 +5,15 @@ import java.util.Optional;
 import org.candour.domain.tenancy.PersonId;
 
 /**
- * A pack as a file.
+ * A generated file of a pack.
  *
- * @param readers tells those who may read the same of it from others; empty where the pack itself
- *     is being made
- * @param person who asked for it
- * @param done how many of its parts are ready
+ * @param readers identifies the group of readers who may see the same content; empty while the pack
+ *     itself is being built
+ * @param person the user who requested it
+ * @param done the number of parts completed
  * @param percent the share of the work that is done; 0 until it starts
  * @param failure why it failed; empty otherwise, or if an earlier release recorded the failure
- * @param file where it is kept; empty until it is made
+ * @param file the stored file; empty until it has been generated
  */
 public record PackCopyRow(
     String pack,

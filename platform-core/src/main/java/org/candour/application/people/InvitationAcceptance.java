@@ -32,9 +32,10 @@ import org.candour.engine.people.Roster;
 import org.candour.engine.validation.Proposal;
 
 /**
- * How somebody comes in who was invited: by the link, and as whoever they are signed in as. From
- * then on they hold what was appointed for them. An account that is not verified for the invited
- * address only records a request, which the business unit confirms or declines.
+ * Accepts an invitation link for the signed-in account, which then holds the invited roles.
+ *
+ * <p>An account that is not verified for the invited address only records a request, which the
+ * business unit confirms or declines.
  */
 public record InvitationAcceptance(CommandRunner runner) {
   /** The capacity recorded for a person accepting an invitation. */
@@ -59,11 +60,11 @@ public record InvitationAcceptance(CommandRunner runner) {
   }
 
   /**
-   * Whom a link is for.
+   * The invitation behind a link.
    *
-   * @param partnership what it is called
-   * @param name of the person
-   * @param account who came in by it
+   * @param partnership the name of the partnership
+   * @param name the name of the invited person
+   * @param account the account that accepted it
    * @param needsConfirmation whether the signed-in account would have to wait for the business unit
    */
   public record Found(

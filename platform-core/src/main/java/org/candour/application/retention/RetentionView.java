@@ -10,13 +10,14 @@ import org.candour.domain.rule.Rule;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
- * How it stands with keeping one record.
+ * The retention status of one record.
  *
- * @param hold the hold that stands
- * @param answers how many personal answers an erasure removes, those of minutes among them
- * @param files how many files it removes
+ * @param hold the active hold, if any
+ * @param answers the number of personal answers that erasure would remove, including those in
+ *     minutes
+ * @param files the number of files that erasure would remove
  * @param impact what else it deletes; empty until the caller has made their declarations
- * @param against every reason why it cannot be erased today
+ * @param against every reason why the record cannot be erased today
  */
 public record RetentionView(
     Row row,

@@ -7,7 +7,7 @@ import org.candour.application.request.ListRows;
  * One page of an ordinary search. Cases and meetings are paged side by side, each with its total.
  *
  * @param meetings those that match outside any case's item: in general notes or a file name
- * @param notSearched empty when cases were only listed or looked up by reference
+ * @param notSearched empty when cases were only listed, or found by reference
  */
 public record SearchResults(
     ListRows.Page<ListRows.CaseRow> cases,
@@ -25,6 +25,11 @@ public record SearchResults(
   public static SearchResults listing(ListRows.Page<ListRows.CaseRow> cases) {
     return new SearchResults(
         cases, ListRows.Page.of(List.of(), cases.number(), cases.size()), List.of());
+  }
+
+  /** The result for a reference that matches no case. It reads like any other empty search. */
+  public static SearchResults noMatch(ListRows.Page<ListRows.CaseRow> none) {
+    return new SearchResults(none, listing(none).meetings(), NotSearched.BY_CASE_SEARCH);
   }
 
   /** The list with more pages, which decides how many there are. */

@@ -6,12 +6,12 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.AccessProfile;
 
 /**
- * Whose list it is: only cases that open for this person on this day are in it. There is no list of
- * cases for nobody.
+ * Restricts a list to the cases that one person has access to on one day. Every case list requires
+ * a scope.
  *
- * @param everyCase whether they open every case that is not kept from them
- * @param parties the codes of the parties they are of, as {@link org.candour.engine.access.Parties}
- *     has them
+ * @param everyCase whether the person has access to every case they are not excluded from
+ * @param parties the codes of the parties that the person belongs to, as defined by {@link
+ *     org.candour.engine.access.Parties}
  * @param owes the codes under which they owe tasks. Of a review that they do not read in full, a
  *     list shows only these deadlines
  */

@@ -83,7 +83,11 @@ public record ListService(QueryRunner queries) {
     return queries
         .read(who, request -> new WorkListQueries(request).lookUp(text, page))
         .orElseGet(() -> Optional.of(WorkListQueries.noCases()))
-        .map(SearchResults::listing)
+        .map(
+            rows ->
+                rows.total() == 0 && !text.isBlank()
+                    ? SearchResults.noMatch(rows)
+                    : SearchResults.listing(rows))
         .orElseGet(() -> new CaseSearch(queries, who).search(text, page));
   }
 

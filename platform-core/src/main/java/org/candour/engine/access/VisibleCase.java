@@ -9,16 +9,16 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.HiddenStep;
 
 /**
- * A case as one person may see it for the time being.
+ * A case as one person may currently see it.
  *
- * @param assessment how it stands without what they may not see
- * @param journal its entries without those
- * @param unseen the steps that are left out, whether or not they have been taken
- * @param withheld why answers are taken out of entries that are shown
- * @param partly the places of those entries
- * @param papers the papers of its reviews, those that are not for them among them
- * @param toDeclare what they have to declare first; then nothing of the case is shown but that it
- *     is there, with the types of its reviews
+ * @param assessment the assessment without the hidden content
+ * @param journal the entries without the hidden content
+ * @param unseen the hidden steps, whether complete or not
+ * @param withheld the reasons why answers are redacted from visible entries
+ * @param partly the sequence numbers of the redacted entries
+ * @param papers the papers of its reviews, including those the person may not see
+ * @param toDeclare the declarations still to be made; until then only the case's existence and
+ *     review types are shown
  * @param limited the reviews that they do not read in full, and {@link ReviewType#OF_CASE} if they
  *     read none
  */

@@ -27,15 +27,14 @@ import org.candour.engine.cases.ReferralValidator;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * Who is known to a partnership and who holds what, by its journal. Whatever lists and authority
- * read is derived from this.
+ * A partnership's people and appointments, read from its journal. Lists and permissions are derived
+ * from it.
  *
- * @param names what each person is called, by the last entry that says so
- * @param addresses their work email address, by the last entry that says so
- * @param reaches how else they are reached
- * @param invited who was invited, by the id they have until they come in
- * @param held every appointment, ended and withdrawn ones too, and those that wait for somebody who
- *     was invited, in the order they were made
+ * @param names each person's latest name
+ * @param addresses each person's latest work email address
+ * @param reaches their other contact details
+ * @param invited the invitees, by provisional id
+ * @param held every appointment in the order made, including ended, withdrawn and reserved ones
  * @param accountRequests accounts that needed confirmation to accept an invitation, oldest first
  */
 public record Roster(

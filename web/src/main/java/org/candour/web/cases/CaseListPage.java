@@ -15,12 +15,12 @@ import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;
 
 /**
- * The list of cases as its page shows it.
+ * View model of the case list.
  *
  * @param searchPager pages by form when there is a text, which must stay out of URLs
  * @param sheetLabel says whether the spreadsheet has every page
- * @param sheet where the same is had as a spreadsheet
- * @param runs whether whoever looks is of the business unit
+ * @param sheet the URL of the spreadsheet download
+ * @param runs whether the user is in the business unit
  */
 public record CaseListPage(
     String base,

@@ -17,14 +17,14 @@ import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 
 /**
- * One review of a case as its page shows it.
+ * View model of one review on the steps page.
  *
- * @param basis by which policy it goes, in words
+ * @param basis the framework and version that it uses, as text
  * @param agency the referring agency; empty if the reader may not know it
  * @param whole whether the reader sees the review in full
- * @param ended when and with what it ended; empty while it goes on
- * @param prohibited what may not be done in it
- * @param papers what is put together of it, and who may see that
+ * @param ended when and how it ended; empty while it is open
+ * @param prohibited the actions that are prohibited in it
+ * @param papers its papers and who may see them
  */
 public record ReviewPanel(
     String id,

@@ -23,21 +23,21 @@ import org.candour.web.packs.PackPage;
 import org.candour.web.packs.PackPage.Block;
 
 /**
- * Minutes as their page shows them.
+ * View model of a meeting's minutes.
  *
- * @param address of the minutes of this meeting
- * @param version the address of this version; empty where there is none
- * @param status whether they can be relied on
- * @param look draft, sent or confirmed
- * @param back why they came back; empty for nothing
- * @param writes whether whoever looks writes in them, and sends them
- * @param confirms whether they wait for whoever looks
- * @param place the entry that sent them
- * @param correct where the next version is begun; empty where whoever looks may not
- * @param erase where notes of it are erased; empty where whoever looks may not
+ * @param address the URL of the minutes
+ * @param version the URL of this version; empty if there is none
+ * @param status text saying whether they can be relied on
+ * @param look the style: draft, sent or confirmed
+ * @param back why they were returned; empty if they were not
+ * @param writes whether the user may edit and send them
+ * @param confirms whether they await the user's confirmation
+ * @param place the sequence number of the entry that sent them
+ * @param correct the URL that starts the next version; empty if the user may not
+ * @param erase the URL for erasing notes; empty if the user may not
  * @param storedData where the business unit erases comments, drafts and unconfirmed versions
- * @param others the other versions
- * @param reason what is to be changed, as it was sent
+ * @param others links to the other versions
+ * @param reason the requested changes, as submitted
  */
 public record MinutesPage(
     String title,

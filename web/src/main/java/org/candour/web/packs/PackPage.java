@@ -16,13 +16,13 @@ import org.candour.document.pdf.Passage;
 import org.candour.web.common.Urls;
 
 /**
- * A pack as a page to read, with the page numbers of its file.
+ * View model of a pack for reading online, with the page numbers of its PDF.
  *
  * @param marking the protective marking
- * @param address of this pack
- * @param all where the other packs are
- * @param later the newest supplement that came after it; empty when it is the last
- * @param file how far its file is: none, waits, made or failed
+ * @param address the URL of this pack
+ * @param all the URL of the pack list
+ * @param later the newest later supplement; empty if this is the last
+ * @param file the PDF's state: none, waits, made or failed
  * @param percent how much of the file is ready; 0 while it is queued
  * @param failure why the file could not be created; empty if it did not fail
  * @param progressOnly whether this is the progress page, which leaves out the parts

@@ -16,14 +16,14 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 
 /**
- * The people of a partnership: those who hold something today, and the others.
+ * View model of a partnership's people, split into those with a current appointment and the rest.
  *
- * @param left what is due and has nobody to do it
- * @param add where a person is invited; empty for those who may not
- * @param here where invitations are sent again and withdrawn
+ * @param left the due work that has no one to do it
+ * @param add the URL for inviting a person; empty if the user may not
+ * @param here the URL for resending and withdrawing invitations
  * @param accounts accounts that are waiting for confirmation
- * @param invited who has not come in yet
- * @param tried who came in by a link that somebody else tried lately
+ * @param invited the pending invitations
+ * @param tried the people whose used invitation link was recently tried by another account
  */
 public record PeoplePage(
     List<Link> tabs,

@@ -23,17 +23,17 @@ import org.candour.web.common.RuleLink;
 import org.candour.web.common.Urls;
 
 /**
- * A policy in plain words as a page.
+ * View model of a policy in plain language.
  *
- * @param next what applies instead from a later day, in words; empty where nothing is published
- * @param readings the rules that rest on a reading of the document
- * @param warnings what the checker would have looked at
- * @param about the version itself
- * @param names whom the names in the chapters mean
- * @param doors what can be done with it: changing it, its versions
- * @param change where its sentences are changed; empty for whoever may not
+ * @param next text about the version that takes effect later; empty if none is published
+ * @param readings the rules that rely on an interpretation of the source document
+ * @param warnings the checker's warnings
+ * @param about details of the version itself
+ * @param names the glossaries of the names used in the chapters
+ * @param doors links to actions, such as editing it or listing its versions
+ * @param change the base URL for editing its sentences; empty if the user may not
  * @param update the URL of the offer of a newer bundled version; empty when there is none
- * @param chapters each below the one it belongs to
+ * @param chapters the chapters, nested
  */
 public record PolicyPage(
     int version,

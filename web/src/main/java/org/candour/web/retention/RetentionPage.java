@@ -14,16 +14,16 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 
 /**
- * How long one record is kept, with its hold and its erasure.
+ * View model of one record's retention, with its hold and erasure forms.
  *
- * @param kind what it is of, in a word
- * @param who the person, whose id is no part of the address of a form; empty for other records
- * @param holdBy who put it on hold; empty where nobody has
- * @param goes what an erasure removes, in words
+ * @param kind the kind of record: case, meeting or person
+ * @param who the person's id, which is kept out of the form's URL; empty for other records
+ * @param holdBy who placed the hold; empty if there is none
+ * @param goes what an erasure removes, as text
  * @param storedData where single items are erased
  * @param hidden links to erase the entries that the caller cannot read
  * @param against why it cannot be erased today
- * @param reason what was typed
+ * @param reason the reason as typed
  */
 public record RetentionPage(
     RetentionListPage.RecordRow kept,

@@ -30,21 +30,21 @@ import org.candour.web.form.Question;
 import org.candour.web.form.Question.Pick;
 
 /**
- * The page on which an agency answers.
+ * View model of the page on which an agency writes its return.
  *
  * @param who the name and date of birth of the person that the request is about
  * @param readers who will be able to read the return
- * @param due by when, in words; late is said and refuses nothing
- * @param words what the business unit adds; empty for nothing
- * @param colleagues where whoever looks lets colleagues in; empty where others do
- * @param atOnce the answers that are one press
- * @param options the answers to choose from when the form is sent; none where there is only one
- * @param chronology what is asked for as one, and how much of it there is; none where it is not
- * @param agreeing who has to agree before it is sent
- * @param saved who saved it last, and when; empty while nothing is saved
- * @param files what the agency has attached to it
- * @param sent what was sent; empty while nothing is
- * @param takeBack whether it may still be taken back
+ * @param due the deadlines as text; lateness is stated but blocks nothing
+ * @param words the business unit's covering message; empty if there is none
+ * @param colleagues the URL for giving colleagues access; empty if the user may not
+ * @param atOnce the one-click answers
+ * @param options the options to choose from when sending; empty if there is only one
+ * @param chronology the requested chronology and its progress; empty if none is requested
+ * @param agreeing the manager approval needed before sending
+ * @param saved who last saved it, and when; empty until it is saved
+ * @param files the agency's attachments
+ * @param sent what was sent; empty until then
+ * @param takeBack whether it can still be withdrawn
  */
 public record ReturnPage(
     String caseTitle,
