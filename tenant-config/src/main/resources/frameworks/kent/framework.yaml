@@ -2,12 +2,11 @@
 
 partnership: kent
 name: Kent Safeguarding Children Multi-Agency Partnership
-version: 3
+version: 4
 in force from: 2020-03-09
 changes: >-
-  Third version. Agency summaries hold what the document asks for. The report that goes to the national Panel, a reviewer, an action plan and
-  a publication are each looked at by the document's own points. Agencies brief their staff and tell their inspectorates. Days on which the
-  office is closed count in the limits that law or national guidance sets.
+  Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
+  completion.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020

@@ -3,13 +3,11 @@
 
 partnership: mk-together
 name: MK Together
-version: 3
+version: 4
 in force from: 2024-10-01
 changes: >-
-  Third version. Agencies can give a chronology, and all of them stand in one order. Each action of a plan has an owner, a measure and a
-  day, the Delivery Group reports on it, and the Assurance Group decides what is tested. Whoever asks for an exercise hears what came of
-  it. When an agency's information is overdue, its member of the Review Group is told. Days on which the office is closed count in the
-  limits that law or national guidance sets.
+  Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
+  completion.
 
 documents:
   Handbook: MK Together Partnership Handbook, October 2024

@@ -3,11 +3,11 @@
 
 partnership: stockport
 name: Stockport Safeguarding Children Board
-version: 3
+version: 4
 in force from: 2014-04-15
 changes: >-
-  Third version. An agency can write its chronology entry by entry or give it as a spreadsheet, with up to 5,000 entries. It names who
-  represents it, and says what it did with the learning. The sub groups follow an action plan, and the Board hears how far it is.
+  Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
+  completion.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
