@@ -45,6 +45,9 @@ import org.junit.jupiter.api.Test;
 /** Runs on the embedded database and searches every column of every table. */
 @DisplayName("Erased data is gone, and the audit trail still verifies")
 class ErasureIT {
+  /** Not the duty that ApiIT expects to be outstanding: the two classes may share a database. */
+  private static final String DUTY = "scrutiny-exercise";
+
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final TenantUser TEAM = new TenantUser(MK, new PersonId("grace-adeyemi"));
   private static final String NAME = "Zebedee Quillfeather";
@@ -239,13 +242,12 @@ class ErasureIT {
   @Test
   void of_a_duty_that_was_done_and_of_nothing_else_of_it() throws SQLException {
     String note = "Philomena Tarbuck was interviewed.";
-    String duty = "rapid-review-audit";
     CommandOptions report = reported(0);
     BodyView done =
         done(
             casework
                 .duties()
-                .recordDone(TEAM, new DutyCommand.DoDuty(duty, Optional.of(note)), report));
+                .recordDone(TEAM, new DutyCommand.DoDuty(DUTY, Optional.of(note)), report));
     assertFalse(ground.columnsContaining(note).isEmpty(), "the search finds it while it is there");
     JournalEntry entry = done.done().get(0);
     assertEquals(note, entry.what().answers().get(DutyEvent.DutyDone.NOTE).words());
@@ -254,10 +256,10 @@ class ErasureIT {
             List.of(new ErasureCommand.Erase.Answer(entry.place(), DutyEvent.DutyDone.NOTE)),
             REASON);
     assertTrue(
-        casework.duties().erase(other(), duty, erase, CommandOptions.now())
+        casework.duties().erase(other(), DUTY, erase, CommandOptions.now())
             instanceof Outcome.Refused);
 
-    BodyView after = done(casework.duties().erase(TEAM, duty, erase, CommandOptions.now()));
+    BodyView after = done(casework.duties().erase(TEAM, DUTY, erase, CommandOptions.now()));
 
     assertEquals(List.of(), ground.columnsContaining(note));
     assertEquals(done.done().size(), after.done().size(), "that it was done stays");
@@ -268,15 +270,14 @@ class ErasureIT {
   @Test
   void of_withdrawn_entries_too_and_the_erasure_itself_stays() throws SQLException {
     String note = "Cuthbert Oakapple was seen.";
-    String duty = "rapid-review-audit";
     BodyView done =
         done(
             casework
                 .duties()
-                .recordDone(TEAM, new DutyCommand.DoDuty(duty, Optional.of(note)), reported(1)));
+                .recordDone(TEAM, new DutyCommand.DoDuty(DUTY, Optional.of(note)), reported(1)));
     long place = done.done().get(0).place();
     BodyView back =
-        done(casework.duties().withdraw(TEAM, withdrawal(duty, place), CommandOptions.now()));
+        done(casework.duties().withdraw(TEAM, withdrawal(DUTY, place), CommandOptions.now()));
     assertEquals(
         List.of(place),
         back.notCounted().stream().map(JournalEntry::place).limit(1).toList(),
@@ -284,11 +285,11 @@ class ErasureIT {
     ErasureCommand.Erase erase =
         new ErasureCommand.Erase(
             List.of(new ErasureCommand.Erase.Answer(place, DutyEvent.DutyDone.NOTE)), REASON);
-    done(casework.duties().erase(TEAM, duty, erase, CommandOptions.now()));
+    done(casework.duties().erase(TEAM, DUTY, erase, CommandOptions.now()));
     assertEquals(List.of(), ground.columnsContaining(note));
     for (long later = place; later < place + 4; later++) {
       assertTrue(
-          casework.duties().withdraw(TEAM, withdrawal(duty, later), CommandOptions.now())
+          casework.duties().withdraw(TEAM, withdrawal(DUTY, later), CommandOptions.now())
               instanceof Outcome.Refused,
           "neither what was taken back, nor that, nor the erasure is taken back");
     }

@@ -30,10 +30,14 @@ public final class PartnershipSeeder {
           + " tag) values (?, ?, ?, now(6), 'seeded', 'open', now(6), 'tag')";
   private static final int AT_ONCE = 20;
 
+  /** The driver sends a batch as one statement, which must fit in {@code max_allowed_packet}. */
+  private static final int BATCH_BYTES = 1 << 20;
+
   private final Connection to;
   private final PartnershipId p;
   private final List<StoredEntry> entries;
   private final List<StoredValue> values;
+  private int pendingBytes;
 
   private PartnershipSeeder(
       Connection to,
@@ -86,16 +90,22 @@ public final class PartnershipSeeder {
         PreparedStatement entry = to.prepareStatement(ENTRY);
         PreparedStatement value = to.prepareStatement(VALUE);
         PreparedStatement listed = to.prepareStatement(CASE)) {
+      List<PreparedStatement> statements = List.of(subject, entry, value, listed);
       for (int i = from; i < until; i++) {
         add(subject, p.value(), id(i));
         add(listed, p.value(), id(i), reference(i));
-        journal(i, each, entry, value);
+        journal(i, each, entry, value, statements);
       }
-      for (PreparedStatement statement : List.of(subject, entry, value, listed)) {
-        statement.executeBatch();
-      }
+      flush(statements);
     }
     to.commit();
+  }
+
+  private void flush(List<PreparedStatement> statements) throws SQLException {
+    for (PreparedStatement statement : statements) {
+      statement.executeBatch();
+    }
+    pendingBytes = 0;
   }
 
   /** Returns the id of a seeded case. */
@@ -143,7 +153,7 @@ public final class PartnershipSeeder {
     return "SEED-" + number;
   }
 
-  private void journal(int number, int each, PreparedStatement entry, PreparedStatement value)
+  private void journal(int number, int each, PreparedStatement entry, PreparedStatement value, List<PreparedStatement> statements)
       throws SQLException {
     byte[] previous = HashChain.start();
     for (int place = 1; place <= each; place++) {
@@ -176,6 +186,11 @@ public final class PartnershipSeeder {
             storedValue.id(),
             storedValue.salt().orElseThrow().array(),
             storedValue.content().orElseThrow().array());
+        pendingBytes += storedValue.content().orElseThrow().array().length;
+      }
+      pendingBytes += content.length;
+      if (pendingBytes > BATCH_BYTES) {
+        flush(statements);
       }
       previous = hash;
     }
