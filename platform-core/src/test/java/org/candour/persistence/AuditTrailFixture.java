@@ -38,13 +38,13 @@ import org.candour.proof.VerificationReport;
  * tree heads and their external copy. Tests tamper with it as an administrator who has dropped the
  * triggers.
  */
-final class AuditTrailFixture {
-  static final Instant BEGAN = TestStore.NOW;
+public final class AuditTrailFixture {
+  public static final Instant BEGAN = TestStore.NOW;
 
   private final TestStore db;
-  final PartnershipId p;
-  final TreeHeadDirectory folder;
-  SigningKey key = SigningKey.generate();
+  public final PartnershipId p;
+  public final TreeHeadDirectory folder;
+  public SigningKey key = SigningKey.generate();
   private Instant now = BEGAN;
   private final Map<String, ByteString> heads = new HashMap<>();
   private final Map<String, Long> places = new HashMap<>();
@@ -64,7 +64,7 @@ final class AuditTrailFixture {
   }
 
   /** Creates two cases, the first with four entries, all covered by two signed tree heads. */
-  static AuditTrailFixture on(TestStore db) {
+  public static AuditTrailFixture on(TestStore db) {
     AuditTrailFixture ledger = new AuditTrailFixture(db);
     ledger.open();
     String first = ledger.openCase();
@@ -89,21 +89,21 @@ final class AuditTrailFixture {
         });
   }
 
-  void later(Duration by) {
+  public void later(Duration by) {
     now = now.plus(by);
   }
 
-  TreeHeadSigner signing() {
+  public TreeHeadSigner signing() {
     return new TreeHeadSigner(db.store(), key, folder, InstantSource.fixed(now));
   }
 
   /** Advances the clock by five minutes and signs a tree head. */
-  TreeHeadSigner.SigningResult signHead() {
+  public TreeHeadSigner.SigningResult signHead() {
     later(Duration.ofMinutes(5));
     return signing().signIfChanged(p);
   }
 
-  String openCase() {
+  public String openCase() {
     String id = TestStore.id();
     db.run(
         tx -> {
@@ -131,7 +131,7 @@ final class AuditTrailFixture {
   }
 
   /** Appends an entry with one personal value and returns the value's id. */
-  String facts(String id, String name) {
+  public String facts(String id, String name) {
     ByteString salt = ByteString.utf8("0123456789abcdef");
     ByteString content = ByteString.utf8("{\"is\":\"text\",\"text\":\"" + name + "\"}");
     String value = TestStore.id();
@@ -153,7 +153,7 @@ final class AuditTrailFixture {
   }
 
   /** Records that this rule refused a command from Sam. */
-  void refuse(String rule) {
+  public void refuse(String rule) {
     RefusalRow refusal =
         new RefusalRow(TestStore.SAM, now, "Decide", Optional.empty(), List.of(rule), false);
     db.run(
@@ -170,7 +170,7 @@ final class AuditTrailFixture {
                     List.of()));
   }
 
-  StoredEntry entry(String id, String what) {
+  public StoredEntry entry(String id, String what) {
     long place = places.merge(id, 1L, Long::sum);
     ByteString previous = heads.getOrDefault(id, ByteString.of(HashChain.start()));
     StoredEntry entry = entry(id, place, previous, what);
@@ -178,7 +178,7 @@ final class AuditTrailFixture {
     return entry;
   }
 
-  StoredEntry entry(String id, long place, ByteString previous, String what) {
+  public StoredEntry entry(String id, long place, ByteString previous, String what) {
     ByteString content =
         ByteString.utf8(
             "{\"stamp\":{\"happened\":\""
@@ -206,12 +206,12 @@ final class AuditTrailFixture {
         ByteString.of(HashChain.next(previous.array(), p.value(), id, place, 1, content.array())));
   }
 
-  List<StoredEntry> entries(String id) {
+  public List<StoredEntry> entries(String id) {
     return db.get(tx -> tx.journals().of(p, id));
   }
 
   /** Returns the cases, oldest first. */
-  List<String> cases() {
+  public List<String> cases() {
     return db.store()
         .withSql(
             sql ->
@@ -221,16 +221,16 @@ final class AuditTrailFixture {
                     List.of(p.value())));
   }
 
-  String first() {
+  public String first() {
     return cases().get(0);
   }
 
   /** Runs the verification command as the runtime user. */
-  VerificationReport check() {
+  public VerificationReport check() {
     return check(folder);
   }
 
-  VerificationReport check(TreeHeadDirectory heads) {
+  public VerificationReport check(TreeHeadDirectory heads) {
     try (Connection runtime = db.server().asRuntimeUser()) {
       runtime.setAutoCommit(false);
       return AuditTrailCheckCommand.check(new Sql(runtime), p, heads);
@@ -243,7 +243,7 @@ final class AuditTrailFixture {
    * Executes the statements as an administrator, with triggers and foreign keys disabled, then
    * restores the triggers.
    */
-  void tamper(String... statements) {
+  public void tamper(String... statements) {
     try (Connection owner = db.server().asOwner();
         Statement statement = owner.createStatement()) {
       Map<String, String> triggers = triggers(owner);

@@ -8,10 +8,10 @@ import org.candour.application.store.CaseAccessProjection;
 import org.candour.persistence.sql.SqlFailureException;
 
 /** Bulk-inserts open cases, each with two deadline rows, in the form that the store writes. */
-final class BulkCaseInserter {
+public final class BulkCaseInserter {
   private BulkCaseInserter() {}
 
-  static void openCases(TestStore db, int from, int to) {
+  public static void openCases(TestStore db, int from, int to) {
     try (Connection connection = db.server().asOwner()) {
       connection.setAutoCommit(false);
       try (PreparedStatement subject = connection.prepareStatement(SUBJECT);

@@ -14,7 +14,7 @@ import org.candour.persistence.jpa.JdbcUrl;
  * The owner must be allowed to create databases and users. The tests create the database {@code
  * candour_test} and the user {@code candour_test_app}, and drop both.
  */
-record DatabaseServer(
+public record DatabaseServer(
     String url, String owner, String password, Optional<EmbeddedServer> embedded) {
   static final String DATABASE = "candour_test";
   static final String RUNTIME = "candour_test_app";
@@ -59,13 +59,13 @@ record DatabaseServer(
     return StandaloneStoreFactory.open(counted, RUNTIME, RUNTIME_PASSWORD, connections);
   }
 
-  Connection asOwner() throws SQLException {
+  public Connection asOwner() throws SQLException {
     // batches inserts, for tests that need thousands of rows
     String url = database() + "?rewriteBatchedStatements=true";
     return DriverManager.getConnection(JdbcUrl.complete(url), owner, password);
   }
 
-  Connection asRuntimeUser() throws SQLException {
+  public Connection asRuntimeUser() throws SQLException {
     return DriverManager.getConnection(JdbcUrl.complete(database()), RUNTIME, RUNTIME_PASSWORD);
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.DecisionCommand;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.candour.application.Casework;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.mail.OutboxDelivery;
 import org.candour.application.mail.OutboxRepository;
 import org.candour.application.mail.OutboxRow;

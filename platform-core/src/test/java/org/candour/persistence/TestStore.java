@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.candour.application.store.AccessLogRow;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseRow;
@@ -45,7 +46,7 @@ public record TestStore(
         });
   }
 
-  static TestStore on(DatabaseServer server, CloseableStore store) {
+  public static TestStore on(DatabaseServer server, CloseableStore store) {
     long number = IDS.incrementAndGet();
     TestStore made =
         new TestStore(
@@ -93,15 +94,15 @@ public record TestStore(
   }
 
   /** Returns an id in the product's format: 26 characters that sort by time. */
-  static String id() {
+  public static String id() {
     return "01TEST%020d".formatted(IDS.incrementAndGet());
   }
 
-  static ByteString sha() {
+  public static ByteString sha() {
     return ByteString.of("0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
   }
 
-  static StoredEntry entry(String subject, long place) {
+  public static StoredEntry entry(String subject, long place) {
     return new StoredEntry(
         subject,
         "case",
@@ -119,12 +120,12 @@ public record TestStore(
         sha());
   }
 
-  static StoredValue value(String subject, long place, String text) {
+  public static StoredValue value(String subject, long place, String text) {
     return StoredValue.of(
         id(), subject, place, ByteString.utf8("0123456789abcdef"), ByteString.utf8(text));
   }
 
-  static CaseRow caseRow(String id, String reference) {
+  public static CaseRow caseRow(String id, String reference) {
     return new CaseRow(
         id,
         reference,
@@ -151,12 +152,12 @@ public record TestStore(
   }
 
   /** Returns an access log row: Sam viewed a case as a clerk. */
-  static AccessLogRow read(String id, String subject) {
+  public static AccessLogRow read(String id, String subject) {
     return new AccessLogRow(id, SAM, NOW, ReadKind.CASE, Optional.of(subject), "Clerk", false);
   }
 
   /** Inserts a refusal in the legacy, unchained form: Sam tried to record a decision. */
-  void insertLegacyRefusal(String subject, String rules) {
+  public void insertLegacyRefusal(String subject, String rules) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner)
           .update(
@@ -173,7 +174,7 @@ public record TestStore(
   }
 
   /** Sets when agency-wide access to the partnership's cases ended, as a migration does. */
-  void endAgencyWideAccess(Instant end) {
+  public void endAgencyWideAccess(Instant end) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner)
           .update(
@@ -187,7 +188,7 @@ public record TestStore(
 
   /** Creates a case with one entry, as opening a case does. */
   /** Clears the case's subject, as in rows that predate that projection. */
-  void clearSubject(String id) {
+  public void clearSubject(String id) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner).update("update review_case set about = null where id = ?", id);
     } catch (SQLException e) {
@@ -196,7 +197,7 @@ public record TestStore(
   }
 
   /** Marks the case as ended. */
-  void conclude(String id) {
+  public void conclude(String id) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner).update("update review_case set status = 'concluded' where id = ?", id);
     } catch (SQLException e) {
@@ -213,5 +214,10 @@ public record TestStore(
               .open(partnership, caseRow(id, "R-" + tx.cases().nextReference(partnership, 2026)));
         });
     return id;
+  }
+
+  /** Runs SQL directly, in a transaction of its own. */
+  public <T> T withSql(Function<Sql, T> work) {
+    return store().withSql(work);
   }
 }

@@ -153,7 +153,12 @@ public final class PartnershipSeeder {
     return "SEED-" + number;
   }
 
-  private void journal(int number, int each, PreparedStatement entry, PreparedStatement value, List<PreparedStatement> statements)
+  private void journal(
+      int number,
+      int each,
+      PreparedStatement entry,
+      PreparedStatement value,
+      List<PreparedStatement> statements)
       throws SQLException {
     byte[] previous = HashChain.start();
     for (int place = 1; place <= each; place++) {

@@ -1,0 +1,162 @@
+package org.candour.application;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AttendanceCommand;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.persistence.TestStore;
+
+/** A case that the panel decided with every required member present. */
+public record DecidedCase(PanelFixture at, String reference, String meeting) {
+  public static DecidedCase on(TestStore db) {
+    PanelFixture before = PanelFixture.appointed(db);
+    String reference = referred(before);
+    AtInstant starts = new AtInstant(PanelFixture.TEN);
+    String meeting =
+        done(before
+                .casework()
+                .meetings()
+                .call(
+                    before.who("manager"),
+                    "panel",
+                    starts,
+                    MeetingMode.IN_ROOM,
+                    CommandOptions.now()))
+            .standing()
+            .meeting();
+    String item =
+        before
+            .execute(
+                meeting,
+                CommandOptions.now(),
+                new AgendaCommand.ListItem(reference, "review-1", "what-next"))
+            .standing()
+            .items()
+            .get(0)
+            .item();
+    PanelFixture begins = before.minutes(0);
+    for (String member : List.of("director", "inspector", "nurse")) {
+      begins.execute(
+          meeting,
+          CommandOptions.now(),
+          arrives(member, AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
+    }
+    begins.execute(
+        meeting, CommandOptions.now(), new AttendanceCommand.TakeChair(new PersonId("director")));
+    PanelFixture decides = before.minutes(30);
+    decides.execute(
+        meeting,
+        CommandOptions.now(),
+        new AgendaCommand.DecideItem(
+            item,
+            "review",
+            Map.of("reasons", new Value.Text("It was serious.")),
+            List.of(
+                aye("director", "for-council"),
+                aye("inspector", "for-police"),
+                aye("nurse", "for-icb")),
+            Optional.empty()));
+    return new DecidedCase(before.minutes(60), reference, meeting);
+  }
+
+  public static String referred(PanelFixture at) {
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "police",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("A fall.")));
+    String reference =
+        done(at.casework().cases().refer(at.who("officer"), referral, CommandOptions.now()))
+            .reference();
+    at.onCase("manager", reference, done("request", Optional.empty(), Optional.empty()));
+    at.onCase("manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
+    at.onCase("officer", reference, done("returns", Optional.of("police"), Optional.of("return")));
+    return reference;
+  }
+
+  private static CaseCommand done(String step, Optional<String> agency, Optional<String> answer) {
+    return new ProgressCommand.DoStep("review-1", step, agency, answer, Map.of());
+  }
+
+  private static Vote aye(String person, String seat) {
+    return new Vote(new PersonId(person), seat, Ballot.AYE);
+  }
+
+  private static <T> T done(Outcome<T> outcome) {
+    return PanelFixture.done(outcome);
+  }
+
+  /** Reports the corrected attendance at eleven. */
+  public MeetingView correctAttendance(int since, AttendanceClass as, MeetingMode mode) {
+    return at.execute(
+        meeting, report(since), new AttendanceCommand.AttendOtherwise(arrives("nurse", as, mode)));
+  }
+
+  public Optional<String> outcome(Casework casework, String person) {
+    MeetingView view = casework.meetings().view(at.who(person), "panel", meeting).orElseThrow();
+    assertEquals(
+        view.standing().items().get(0).concluded().equals(Optional.of("review")),
+        view.history().stream().anyMatch(e -> e.what() instanceof AgendaEvent.ItemConcluded));
+    return view.standing().items().get(0).concluded();
+  }
+
+  /** Reports, as this person, that the nurse left. */
+  public Outcome<MeetingView> by(String person, CommandOptions report) {
+    MeetingCommand left = new AttendanceCommand.Depart(new PersonId("nurse"));
+    return at.casework().meetings().execute(at.who(person), "panel", meeting, left, report);
+  }
+
+  public CommandOptions report(int since) {
+    return new CommandOptions(
+        EntryBasis.REPORT,
+        Optional.of(new AtInstant(PanelFixture.TEN.plusSeconds(60L * since))),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  public CaseView now() {
+    return at.casework().cases().view(at.who("manager"), reference).orElseThrow();
+  }
+
+  public List<AttendanceCorrected> corrections() {
+    return now().history().stream()
+        .map(e -> e.what())
+        .filter(AttendanceCorrected.class::isInstance)
+        .map(AttendanceCorrected.class::cast)
+        .toList();
+  }
+
+  public List<String> attentionItems() {
+    return now().assessment().findings().stream().map(f -> f.reason().says()).toList();
+  }
+
+  public static AttendanceCommand.Arrive arrives(
+      String person, AttendanceClass as, MeetingMode mode) {
+    return new AttendanceCommand.Arrive(new PersonId(person), as, mode, Optional.empty());
+  }
+}

@@ -1,0 +1,83 @@
+package org.candour.application;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.PersonRow;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.TestStore;
+
+/** The services of the fictional partnership at one moment, with its panel appointed. */
+public record PanelFixture(TestStore db, Instant now) {
+  /** When the panel meets. */
+  public static final Instant TEN = Instant.parse("2026-01-19T10:00:00Z");
+
+  /** Appoints every required panel member, on the day before the meeting. */
+  public static PanelFixture appointed(TestStore db) {
+    PanelFixture before = new PanelFixture(db, TestStore.NOW);
+    before.holds("manager", "council");
+    before.holds("director", "council");
+    before.holds("inspector", "police");
+    before.holds("nurse", "icb");
+    before.appoint("officer", "police", "agency", Optional.empty());
+    return before;
+  }
+
+  public PanelFixture minutes(int past) {
+    return new PanelFixture(db, TEN.plusSeconds(60L * past));
+  }
+
+  public Casework casework() {
+    return new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> now);
+  }
+
+  public TenantUser who(String person) {
+    return new TenantUser(db.here(), new PersonId(person));
+  }
+
+  public void appoint(String person, String agency, String kind, Optional<String> holding) {
+    AppointmentRow row =
+        new AppointmentRow(
+            TestStore.id(),
+            new PersonId(person),
+            agency,
+            kind,
+            Optional.empty(),
+            holding,
+            LocalDate.of(2026, 1, 1),
+            Optional.empty());
+    db.run(
+        tx -> {
+          tx.appointments().upsertPerson(db.here(), new PersonRow(new PersonId(person), person));
+          tx.appointments().appoint(db.here(), row);
+        });
+  }
+
+  public void holds(String post, String agency) {
+    appoint(post, agency, "post", Optional.of(post));
+  }
+
+  public void onCase(String person, String reference, CaseCommand command) {
+    done(casework().cases().execute(who(person), reference, command, CommandOptions.now()));
+  }
+
+  public MeetingView execute(String meeting, CommandOptions terms, MeetingCommand command) {
+    return done(casework().meetings().execute(who("manager"), "panel", meeting, command, terms));
+  }
+
+  /** Returns the result of a command, failing if it was refused. */
+  public static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
+    }
+    throw new AssertionError(outcome);
+  }
+}

@@ -1,0 +1,104 @@
+package org.candour.application.actions;
+
+import static org.candour.application.PanelFixture.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.command.ActionCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.mail.MailOutbox;
+import org.candour.application.mail.RenderedMail;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.PersonRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Northshire;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("An overdue action notifies")
+class OverdueActionsTest {
+  private static final LocalDate TUESDAY = LocalDate.of(2026, 1, 20);
+
+  /** Returns the emails sent at nine on this day, except those about other deadlines. */
+  private static List<String> notifications(
+      TestStore db, ReferenceDataCache policies, LocalDate day) {
+    Instant nine = Instant.parse(day + "T09:00:00Z");
+    new Casework(db.store(), policies, () -> nine).reminders().enqueue(db.here());
+    MailOutbox outgoing =
+        new MailOutbox(db.store(), policies, () -> nine.plus(Duration.ofHours(1)));
+    List<String> all = new ArrayList<>();
+    Optional<RenderedMail> next = outgoing.next(db.here());
+    while (next.isPresent()) {
+      RenderedMail mail = next.get();
+      mail.parts()
+          .forEach(
+              part ->
+                  part.lines().stream()
+                      .filter(line -> line.what().startsWith("Action"))
+                      .map(line -> mail.person() + ": " + part.heading() + ". " + line.more())
+                      .forEach(all::add));
+      outgoing.markSent(mail);
+      next = outgoing.next(db.here());
+    }
+    return all.stream().sorted().toList();
+  }
+
+  @Test
+  void its_owner_and_once_those_to_whom_the_policy_passes_the_plan_on(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    panel.appoint("teacher", "schools", "agency", Optional.empty());
+    for (String person : List.of("teacher", "nurse", "director")) {
+      PersonRow known =
+          new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org"));
+      db.run(tx -> tx.appointments().upsertPerson(db.here(), known));
+    }
+    ReferenceDataCache policies =
+        new ReferenceDataCache(
+            new StubPolicyTextService(
+                Northshire.notifying("records", new Owner.HolderOf("nurse", "Designated Nurse"))));
+    Casework casework = new Casework(db.store(), policies, () -> TestStore.NOW);
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "police",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("Alex fell.")));
+    String reference =
+        done(casework.cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+            .reference();
+    ActionCommand.AgreeActions actions =
+        new ActionCommand.AgreeActions(
+            "review-1",
+            Optional.of("notice"),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(
+                new ActionCommand.AgreeActions.Agreed(
+                    "Ring the police on the same day.", "schools", Optional.empty(), TUESDAY)));
+    done(casework.cases().execute(panel.who("manager"), reference, actions, CommandOptions.now()));
+
+    notifications(db, policies, TUESDAY);
+    String due = "Case " + reference + ". It was due by 20 January 2026";
+    assertEquals(
+        List.of(
+            "nurse: Others have not done this. " + due + " from Northshire Schools.",
+            "teacher: This is overdue. " + due + "."),
+        notifications(db, policies, TUESDAY.plusDays(1)));
+    assertEquals(List.of(), notifications(db, policies, TUESDAY.plusDays(2)));
+  }
+}

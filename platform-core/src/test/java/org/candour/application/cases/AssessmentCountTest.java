@@ -1,0 +1,35 @@
+package org.candour.application.cases;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.candour.application.AssessmentCounter;
+import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.command.CommandOptions;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Counts assessments. The browser tests count transactions, on the running service. */
+@OnDatabase
+@DisplayName("To record a step and show the case again")
+class AssessmentCountTest {
+  @Test
+  void it_is_assessed_four_times(TestStore db) {
+    RequestedReturnsFixture asked = RequestedReturnsFixture.referred(db);
+    CaseService cases = asked.casework().cases();
+    int made =
+        AssessmentCounter.during(
+            () -> {
+              CommandOptions seen = CommandOptions.now().withVersionTag(asked.seen().tag());
+              RequestedReturnsFixture.done(asked.does("ann", RequestedReturnsFixture.ASK, seen));
+              assertTrue(
+                  cases
+                      .verified(RequestedReturnsFixture.who(db, "ann"), asked.reference())
+                      .orElseThrow()
+                      .holds());
+            });
+    assertEquals(4, made);
+  }
+}

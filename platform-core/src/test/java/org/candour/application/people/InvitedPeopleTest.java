@@ -1,0 +1,724 @@
+package org.candour.application.people;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.audittrail.PeopleHistory;
+import org.candour.application.audittrail.RefusedCommandView;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.InvitationCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.crypto.Secret;
+import org.candour.application.mail.MailOutbox;
+import org.candour.application.mail.RenderedMail;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.PersonRow;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.NominatedGroupFixture;
+import org.candour.engine.people.AccountRequest;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.PersonRecords;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("An invited person")
+class InvitedPeopleTest {
+  private static final Instant NOW = TestStore.NOW;
+  private static final LocalDate TODAY = LocalDate.of(2026, 1, 14);
+  private static final PersonId ANN = new PersonId("ann");
+  private static final PersonId BEN = new PersonId("8f14e45f");
+  private static final PersonId EVE = new PersonId("eve");
+  private static final Holding WORKS = new WorksFor("council");
+
+  private record Fixture(TestStore db, Instant now) {
+    Casework casework() {
+      return new Casework(
+          db.store(), new ReferenceDataCache(new PeopleJournalTest.Texts()), () -> now);
+    }
+
+    Fixture after(Duration time) {
+      return new Fixture(db, now.plus(time));
+    }
+
+    TenantUser ann() {
+      return new TenantUser(db.here(), ANN);
+    }
+
+    Outcome<PeopleView> does(PeopleCommand command) {
+      return casework().people().execute(ann(), command, CommandOptions.now());
+    }
+
+    PeopleView view() {
+      return casework().people().view(ann(), Optional.empty()).orElseThrow();
+    }
+
+    Optional<Caller> caller(PersonId person) {
+      return casework().partnerships().resolveCaller(new TenantUser(db.here(), person));
+    }
+
+    List<RenderedMail> mails() {
+      MailOutbox outgoing =
+          new MailOutbox(
+              db.store(), new ReferenceDataCache(new PeopleJournalTest.Texts()), () -> now);
+      List<RenderedMail> all = new ArrayList<>();
+      for (Optional<RenderedMail> next = outgoing.next(db.here());
+          next.isPresent();
+          next = outgoing.next(db.here())) {
+        all.add(next.get());
+        outgoing.markSent(next.get());
+      }
+      return all;
+    }
+
+    /** Invites Ben by email and returns the secret from his link. */
+    Secret invited(Holding what) {
+      done(does(invite("ben@example.org", what, false)));
+      return link(mails().get(0));
+    }
+
+    Outcome<InvitationAcceptance.Found> acceptInvitation(PersonId person, Secret link) {
+      return acceptInvitation(person, verified("ben@example.org"), link);
+    }
+
+    Outcome<InvitationAcceptance.Found> acceptInvitation(
+        PersonId person, AccountProfile profile, Secret link) {
+      return casework()
+          .invitationAcceptance()
+          .acceptInvitation(new TenantUser(db.here(), person), profile, link);
+    }
+
+    /** Follows the link with another address, and returns the id of the resulting request. */
+    long requests(PersonId account, String address, Secret link) {
+      assertThat(done(acceptInvitation(account, verified(address), link)).standing())
+          .isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
+      return view().roster().accountRequest(waiting(), account).orElseThrow().place();
+    }
+
+    InvitationAcceptance.LinkStatus linkStatus(PersonId account, Secret link) {
+      return casework()
+          .invitationAcceptance()
+          .find(new TenantUser(db.here(), account), AccountProfile.UNKNOWN, link)
+          .orElseThrow()
+          .standing();
+    }
+
+    PeopleHistory history() {
+      return casework().record().ofPartnership(ann()).orElseThrow();
+    }
+
+    InvitationAcceptance.LinkStatus linkStatus(Secret link) {
+      return casework().invitationAcceptance().find(db.here(), link).orElseThrow().standing();
+    }
+
+    PersonId waiting() {
+      return view().roster().people().stream()
+          .filter(InvitedPerson::isProvisional)
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  /** Ann is the business unit. */
+  private static Fixture begun(TestStore db) {
+    AppointmentCommand.Appoint runs =
+        new AppointmentCommand.Appoint(
+            ANN, "council", new HoldsPost("manager"), TODAY, Optional.empty(), Map.of());
+    new InitialAppointmentService(
+            db.store(), new ReferenceDataCache(new PeopleJournalTest.Texts()), () -> NOW)
+        .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann Carter", runs)));
+    return new Fixture(db, NOW);
+  }
+
+  private static InvitationCommand.InvitePerson invite(
+      String address, Holding what, boolean handOver) {
+    return new InvitationCommand.InvitePerson(
+        "Ben Field",
+        address,
+        Optional.of("01632 960 001"),
+        "council",
+        what,
+        TODAY.minusDays(3),
+        Optional.empty(),
+        what.equals(NominatedGroupFixture.LAY)
+            ? Map.of(NominatedGroupFixture.INTEREST, new Value.YesNo(false))
+            : Map.of(),
+        handOver);
+  }
+
+  private static AccountProfile verified(String address) {
+    return AccountProfile.fromClaims(
+        Map.of("name", "Benjamin Fields", "email", address, "email_verified", true));
+  }
+
+  private static Secret link(RenderedMail mail) {
+    String door = mail.door().orElseThrow();
+    return Secret.of(door.substring(door.lastIndexOf('/') + 1)).orElseThrow();
+  }
+
+  private static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  private static String refused(Outcome<?> outcome) {
+    if (outcome instanceof Outcome.Refused<?> refused) {
+      return refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+    }
+    throw new AssertionError(outcome);
+  }
+
+  @Test
+  void has_no_role_until_they_accept_and_then_has_all_their_appointments(TestStore db) {
+    Fixture place = begun(db);
+    Secret link = place.invited(NominatedGroupFixture.LAY);
+    PersonId waiting = place.waiting();
+    done(
+        place.does(
+            new AppointmentCommand.Appoint(
+                waiting, "council", WORKS, TODAY, Optional.empty(), Map.of())));
+    assertEquals("Ben Field", place.view().names().get(waiting.value()));
+    assertEquals(Optional.empty(), place.caller(waiting));
+    assertEquals(1, db.get(tx -> tx.appointments().all(db.here())).size(), "Ann's alone");
+    assertTrue(
+        place.view().vacancies().stream().anyMatch(vacancy -> vacancy.seat().equals("lay")),
+        "vacant");
+
+    Fixture later = place.after(Duration.ofDays(2));
+    assertEquals(InvitationAcceptance.LinkStatus.OPEN, later.linkStatus(link));
+    done(later.acceptInvitation(BEN, link));
+    Caller ben = later.caller(BEN).orElseThrow();
+    assertEquals("Ben Field", ben.name());
+    assertEquals(List.of("Lay member"), ben.capacities());
+    assertEquals(
+        List.of(TODAY.plusDays(2), TODAY.plusDays(2)),
+        later.view().roster().held().stream()
+            .filter(held -> held.appointment().person().equals(BEN))
+            .map(held -> held.appointment().from())
+            .toList(),
+        "from the day on which they came in");
+    assertEquals(
+        Optional.of("01632 960 001"), later.view().roster().contactDetails(BEN).telephone());
+    assertFalse(later.view().roster().people().contains(waiting));
+    assertTrue(later.casework().record().ofPartnership(later.ann()).orElseThrow().chainHolds());
+  }
+
+  @Test
+  void is_told_the_name_of_the_partnership_and_no_other(TestStore db) {
+    Fixture place = begun(db);
+    done(place.does(invite(" Ben Field <ben@example.org>", WORKS, false)));
+    RenderedMail mail = place.mails().get(0);
+    assertEquals("ben@example.org", mail.address());
+    assertEquals("You are invited to " + mail.from(), mail.subject());
+    String all = mail.subject() + mail.parts() + mail.name();
+    assertFalse(all.contains("Ben") || all.contains("Ann"), all);
+    assertEquals(List.of(), place.mails(), "once");
+  }
+
+  @Nested
+  @DisplayName("by a link that")
+  class ByALink {
+    @Test
+    void was_used_cannot_be_reused_and_the_business_unit_sees_who_tried(TestStore db) {
+      Fixture place = begun(db);
+      Secret link = place.invited(WORKS);
+      done(place.acceptInvitation(BEN, link));
+      assertEquals(InvitationAcceptance.LinkStatus.USED, place.linkStatus(link));
+      refused(place.acceptInvitation(EVE, link));
+      assertEquals(Optional.empty(), place.caller(EVE));
+      assertEquals(Map.of(BEN, NOW), place.view().tried());
+      RefusedCommandView seen =
+          place.casework().record().refusals(place.ann(), 1).orElseThrow().rows().get(0);
+      assertEquals("Come in by an invitation", seen.wanted());
+    }
+
+    @Test
+    void was_replaced_expired_or_withdrawn_is_told_why(TestStore db) {
+      Fixture place = begun(db);
+      Secret first = place.invited(WORKS);
+      done(place.does(new InvitationCommand.InviteAgain(place.waiting(), false)));
+      Secret second = link(place.mails().get(0));
+      assertEquals(InvitationAcceptance.LinkStatus.REPLACED, place.linkStatus(first));
+      refused(place.acceptInvitation(BEN, first));
+      assertEquals(
+          InvitationAcceptance.LinkStatus.OPEN, place.after(Duration.ofDays(7)).linkStatus(second));
+      Fixture late = place.after(Duration.ofDays(8));
+      assertEquals(InvitationAcceptance.LinkStatus.ENDED, late.linkStatus(second));
+      refused(late.acceptInvitation(BEN, second));
+      PersonId waiting = place.waiting();
+      done(place.does(new InvitationCommand.WithdrawInvitation(waiting)));
+      assertEquals(InvitationAcceptance.LinkStatus.WITHDRAWN, place.linkStatus(second));
+      refused(place.acceptInvitation(BEN, second));
+      refused(place.does(new InvitationCommand.InviteAgain(waiting, false)));
+      assertFalse(place.view().roster().people().contains(waiting));
+      assertEquals(Optional.empty(), place.caller(BEN));
+    }
+
+    @Test
+    void is_handed_over_where_no_mail_is_sent(TestStore db) {
+      Fixture place = begun(db);
+      PeopleView made = done(place.does(invite("ben@example.org", WORKS, true)));
+      assertEquals(List.of(), place.mails());
+      assertEquals(Optional.empty(), place.view().link(), "it is shown once");
+      done(place.acceptInvitation(BEN, made.link().orElseThrow().secret()));
+      assertTrue(place.caller(BEN).isPresent());
+    }
+
+    @Test
+    void is_for_another_person_is_refused_to_its_creator_and_existing_users(TestStore db) {
+      Fixture place = begun(db);
+      Secret link = place.invited(WORKS);
+      assertTrue(refused(place.acceptInvitation(ANN, link)).contains("You hold something"));
+      assertEquals(InvitationAcceptance.LinkStatus.OPEN, place.linkStatus(link));
+    }
+  }
+
+  @Nested
+  @DisplayName("and signs in with an account that")
+  class WithAnAccount {
+    private static final String OTHER = "b.field@elsewhere.example";
+    private static final String STRANGER = "eve@elsewhere.example";
+    private static final String NOT_WAITING = "not waiting for confirmation";
+
+    @Test
+    void has_the_invited_address_in_other_capitals_gets_access_at_once(TestStore db) {
+      Fixture place = begun(db);
+      done(place.acceptInvitation(BEN, verified("Ben@EXAMPLE.org"), place.invited(WORKS)));
+      assertThat(place.caller(BEN)).isPresent();
+      assertThat(place.view().roster().accountRequests()).isEmpty();
+    }
+
+    @Test
+    void has_a_different_unverified_or_missing_address_gets_no_access(TestStore db) {
+      Fixture place = begun(db);
+      Secret link = place.invited(WORKS);
+      List<AccountProfile> profiles =
+          List.of(
+              verified(OTHER),
+              AccountProfile.fromClaims(
+                  Map.of("email", "ben@example.org", "email_verified", false)),
+              AccountProfile.fromClaims(Map.of("email", "BEN@example.org")),
+              AccountProfile.UNKNOWN);
+      for (AccountProfile profile : profiles) {
+        PersonId account = new PersonId("account-" + profiles.indexOf(profile));
+        assertThat(done(place.acceptInvitation(account, profile, link)).standing())
+            .isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
+        assertThat(place.caller(account)).isEmpty();
+        assertThat(place.casework().partnerships().of(account)).isEmpty();
+        assertThat(place.view().roster().knows(account)).isFalse();
+      }
+      assertThat(place.casework().people().accountsToConfirm(place.ann())).isEqualTo(4);
+    }
+
+    @Test
+    void is_confirmed_gets_the_role_even_after_the_link_has_expired(TestStore db) {
+      Fixture place = begun(db);
+      Secret link = place.invited(NominatedGroupFixture.LAY);
+      long request = place.requests(BEN, OTHER, link);
+      assertThat(place.requests(BEN, OTHER, link)).as("asking twice").isEqualTo(request);
+      Fixture later = place.after(Duration.ofDays(9));
+      assertThat(later.linkStatus(BEN, link)).isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
+      assertThat(refused(later.acceptInvitation(EVE, verified(STRANGER), link)))
+          .contains("has ended");
+
+      done(later.does(new InvitationCommand.ConfirmAccount(request)));
+
+      assertThat(later.caller(BEN).orElseThrow().capacities()).containsExactly("Lay member");
+      PeopleHistory history = later.history();
+      assertThat(history.chainHolds()).isTrue();
+      assertThat(history.entries())
+          .filteredOn(entry -> entry.place() >= request)
+          .extracting(
+              entry -> entry.stamp().by().person() + ": " + history.entryFormatter().title(entry))
+          .containsExactly(
+              BEN + ": Account confirmation requested for Ben Field",
+              "ann: Account confirmed for Ben Field",
+              "ann: Ben Field came in by their invitation");
+      assertThat(later.after(Duration.ofHours(1)).mails())
+          .extracting(RenderedMail::address)
+          .containsExactly("ben@example.org");
+    }
+
+    @Test
+    void is_waiting_is_reported_to_the_business_unit_without_personal_text(TestStore db) {
+      Fixture place = begun(db);
+      done(
+          place.does(
+              new PersonCommand.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
+      Secret link = place.invited(WORKS);
+      place.requests(BEN, OTHER, link);
+      place.requests(EVE, STRANGER, link);
+
+      List<RenderedMail> mails = place.after(Duration.ofHours(1)).mails();
+
+      assertThat(mails).extracting(RenderedMail::address).containsExactly("ann@example.org");
+      assertThat(mails.get(0).subject()).endsWith("Confirm or decline an account");
+      assertThat(mails.get(0).parts().toString()).doesNotContain("Ben", "Field", "@");
+    }
+
+    @Test
+    void belongs_to_a_stranger_cannot_lock_out_the_invited_person(TestStore db) {
+      Fixture place = begun(db);
+      Secret link = place.invited(WORKS);
+      long stranger = place.requests(EVE, STRANGER, link);
+
+      done(place.acceptInvitation(BEN, link));
+
+      assertThat(place.caller(BEN)).isPresent();
+      assertThat(place.view().roster().pendingAccounts()).isEmpty();
+      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(stranger))))
+          .contains(NOT_WAITING);
+      assertThat(place.caller(EVE)).isEmpty();
+    }
+
+    @Test
+    void is_declined_loses_the_link_and_the_invited_address_gets_a_new_one(TestStore db) {
+      Fixture place = begun(db);
+      Secret forwarded = place.invited(WORKS);
+      long stranger = place.requests(EVE, STRANGER, forwarded);
+
+      done(place.does(new InvitationCommand.DeclineAccount(stranger, false)));
+
+      assertThat(place.linkStatus(EVE, forwarded))
+          .isEqualTo(InvitationAcceptance.LinkStatus.DECLINED);
+      refused(place.acceptInvitation(EVE, verified(STRANGER), forwarded));
+      refused(place.acceptInvitation(new PersonId("another"), verified(STRANGER), forwarded));
+      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(stranger))))
+          .contains(NOT_WAITING);
+      RenderedMail mail = place.mails().get(0);
+      assertThat(mail.address()).isEqualTo("ben@example.org");
+      done(place.acceptInvitation(BEN, link(mail)));
+      assertThat(place.caller(BEN)).isPresent();
+      assertThat(place.caller(EVE)).isEmpty();
+    }
+
+    @Test
+    void waits_beside_a_stranger_can_be_confirmed_after_the_stranger_is_declined(TestStore db) {
+      Fixture place = begun(db);
+      Secret link = place.invited(WORKS);
+      long invitee = place.requests(BEN, OTHER, link);
+      done(
+          place.does(
+              new InvitationCommand.DeclineAccount(place.requests(EVE, STRANGER, link), false)));
+
+      done(place.does(new InvitationCommand.ConfirmAccount(invitee)));
+
+      assertThat(place.caller(BEN)).isPresent();
+      assertThat(place.caller(EVE)).isEmpty();
+    }
+
+    @Test
+    void is_confirmed_at_the_same_time_as_another_shares_the_role_with_nobody(TestStore db) {
+      Fixture place = begun(db);
+      Secret link = place.invited(WORKS);
+      List<CompletableFuture<Outcome<PeopleView>>> decisions =
+          List.of(place.requests(BEN, OTHER, link), place.requests(EVE, STRANGER, link)).stream()
+              .map(
+                  request ->
+                      CompletableFuture.supplyAsync(
+                          () -> place.does(new InvitationCommand.ConfirmAccount(request))))
+              .toList();
+
+      assertThat(decisions.stream().map(CompletableFuture::join))
+          .filteredOn(Outcome.Done.class::isInstance)
+          .hasSize(1);
+      assertThat(List.of(BEN, EVE))
+          .filteredOn(account -> place.caller(account).isPresent())
+          .hasSize(1);
+    }
+
+    @Test
+    void is_verified_for_the_address_later_need_not_wait_any_longer(TestStore db) {
+      Fixture place = begun(db);
+      Secret link = place.invited(WORKS);
+      done(place.acceptInvitation(BEN, AccountProfile.UNKNOWN, link));
+      done(place.acceptInvitation(BEN, link));
+      assertThat(place.caller(BEN)).isPresent();
+      assertThat(place.view().roster().pendingAccounts()).isEmpty();
+    }
+
+    @Test
+    void waits_on_a_withdrawn_invitation_cannot_be_confirmed(TestStore db) {
+      Fixture place = begun(db);
+      Secret link = place.invited(WORKS);
+      long request = place.requests(BEN, OTHER, link);
+      done(place.does(new InvitationCommand.WithdrawInvitation(place.waiting())));
+      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(request))))
+          .contains(NOT_WAITING);
+      assertThat(refused(place.does(new InvitationCommand.DeclineAccount(1, false))))
+          .contains(NOT_WAITING);
+      assertThat(place.linkStatus(BEN, link)).isEqualTo(InvitationAcceptance.LinkStatus.WITHDRAWN);
+    }
+
+    @Test
+    void is_the_confirming_users_own_cannot_be_confirmed(TestStore db) {
+      Fixture place = begun(db);
+      done(
+          place.does(
+              new PersonCommand.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
+      Secret link = place.invited(WORKS);
+      long annsSecond = place.requests(new PersonId("ann-2"), "ANN@example.org", link);
+      InvitationCommand.ConfirmAccount eves =
+          new InvitationCommand.ConfirmAccount(place.requests(EVE, STRANGER, link));
+      TenantUser eve = new TenantUser(db.here(), EVE);
+      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(annsSecond))))
+          .contains("your own account");
+      assertThat(place.casework().people().execute(eve, eves, CommandOptions.now()))
+          .isInstanceOf(Outcome.NotFound.class);
+
+      appointEve(place, new HoldsPost("manager"));
+
+      assertThat(refused(place.casework().people().execute(eve, eves, CommandOptions.now())))
+          .contains("your own account");
+      assertThat(refused(place.does(eves))).contains("already has a role");
+    }
+
+    @Test
+    void is_waiting_is_decided_by_the_business_unit_only(TestStore db) {
+      Fixture place = begun(db);
+      long request = place.requests(BEN, OTHER, place.invited(WORKS));
+      appointEve(place, WORKS);
+      TenantUser eve = new TenantUser(db.here(), EVE);
+      for (PeopleCommand decision :
+          List.of(
+              new InvitationCommand.ConfirmAccount(request),
+              new InvitationCommand.DeclineAccount(request, true))) {
+        assertThat(refused(place.casework().people().execute(eve, decision, CommandOptions.now())))
+            .contains("Only the business unit");
+      }
+      assertThat(place.casework().people().accountsToConfirm(eve)).isZero();
+      assertThat(place.caller(BEN)).isEmpty();
+    }
+
+    @Test
+    void has_its_name_and_address_stored_where_erasure_and_retention_reach_them(TestStore db) {
+      Fixture place = begun(db);
+      long request = place.requests(EVE, STRANGER, place.invited(WORKS));
+      PeopleHistory history = place.history();
+      assertThat(history.stored())
+          .extracting(entry -> entry.content().utf8())
+          .noneMatch(json -> json.contains("elsewhere") || json.contains("Benjamin"));
+      List<ErasureCommand.Erase.Answer> stored =
+          PersonRecords.in(history.entries()).entries().get(place.waiting()).stream()
+              .filter(entry -> entry.place() == request)
+              .flatMap(entry -> RetentionStatus.personal(entry).stream())
+              .map(value -> new ErasureCommand.Erase.Answer(value.place(), value.field()))
+              .toList();
+      assertThat(stored).hasSize(2);
+
+      ErasureCommand.Erase erase = new ErasureCommand.Erase(stored, "She asked for it.");
+      done(
+          place
+              .casework()
+              .people()
+              .execute(
+                  place.ann(), erase, CommandOptions.now().withVersionTag(place.view().tag())));
+
+      AccountRequest erased = place.view().roster().accountRequest(request).orElseThrow();
+      assertThat(erased.name()).isEmpty();
+      assertThat(erased.address()).isEmpty();
+      assertThat(place.history().chainHolds()).isTrue();
+    }
+
+    private void appointEve(Fixture place, Holding role) {
+      done(place.does(new PersonCommand.NamePerson(EVE, "Eve Frost", Optional.empty())));
+      done(
+          place.does(
+              new AppointmentCommand.Appoint(
+                  EVE, "council", role, TODAY, Optional.empty(), Map.of())));
+    }
+  }
+
+  @Nested
+  @DisplayName("by an address that")
+  class ByAnAddress {
+    @Test
+    void is_invalid_is_refused(TestStore db) {
+      Fixture place = begun(db);
+      for (String address : List.of("", "ben", "ben@example", "ben@exa mple.org", "ben,@x.org")) {
+        assertTrue(refused(place.does(invite(address, WORKS, false))).contains("email"), address);
+      }
+    }
+
+    @Test
+    void is_already_in_use_is_refused_with_a_remedy(TestStore db) {
+      Fixture place = begun(db);
+      place.invited(WORKS);
+      assertTrue(
+          refused(place.does(invite("BEN@example.org", WORKS, false)))
+              .contains("Ben Field was invited by this address on 14 January 2026."));
+      done(
+          place.does(
+              new PersonCommand.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
+      assertTrue(
+          refused(place.does(invite("ann@example.org", WORKS, false)))
+              .contains("Ann Carter has this address."));
+      done(
+          place.does(
+              new PersonCommand.NamePerson(EVE, "Eve Lane", Optional.of("eve@example.org"))));
+      assertTrue(
+          refused(place.does(invite("eve@example.org", WORKS, false)))
+              .contains("Eve Lane, who has left, had this address."));
+    }
+  }
+
+  @Test
+  void has_their_seat_reserved(TestStore db) {
+    Fixture place = begun(db);
+    place.invited(NominatedGroupFixture.LAY);
+    done(place.does(new PersonCommand.NamePerson(EVE, "Eve Lane")));
+    AppointmentCommand.Appoint same =
+        new AppointmentCommand.Appoint(
+            EVE,
+            "council",
+            NominatedGroupFixture.LAY,
+            TODAY,
+            Optional.empty(),
+            Map.of(NominatedGroupFixture.INTEREST, new Value.YesNo(false)));
+    assertTrue(refused(place.does(same)).contains("is full"));
+    done(place.does(new InvitationCommand.WithdrawInvitation(place.waiting())));
+    done(place.does(same));
+  }
+
+  @Test
+  void keeps_their_identity_when_they_return(TestStore db) {
+    Fixture place = begun(db);
+    done(place.acceptInvitation(BEN, place.invited(WORKS)));
+    String held =
+        place.view().roster().held().stream()
+            .filter(appointmentStatus -> appointmentStatus.appointment().person().equals(BEN))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    done(
+        place.does(
+            new AppointmentCommand.EndAppointment(
+                held, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty())));
+    assertEquals(Optional.empty(), place.caller(BEN));
+    Fixture later = place.after(Duration.ofDays(9));
+    done(later.does(invite("ben.field@example.org", WORKS, false)));
+    done(
+        later.acceptInvitation(BEN, verified("ben.field@example.org"), link(later.mails().get(0))));
+    assertTrue(later.caller(BEN).isPresent());
+    assertEquals(Optional.of("ben.field@example.org"), later.view().roster().address(BEN));
+  }
+
+  @Test
+  void has_contact_details_that_an_erasure_removes(TestStore db) {
+    Fixture place = begun(db);
+    done(place.acceptInvitation(BEN, place.invited(WORKS)));
+    CoverPeriod cover = new CoverPeriod(ANN, TODAY, TODAY.plusDays(5));
+    PersonCommand.SayHowToReach sayHowToReach =
+        new PersonCommand.SayHowToReach(BEN, Optional.of("07700 900 982"), Optional.of(cover));
+    PeopleView view =
+        done(
+            place
+                .casework()
+                .people()
+                .execute(new TenantUser(db.here(), BEN), sayHowToReach, CommandOptions.now()));
+    assertEquals(Optional.of(cover), row(db, BEN).cover());
+    assertTrue(
+        refused(
+                place
+                    .casework()
+                    .people()
+                    .execute(
+                        new TenantUser(db.here(), BEN),
+                        new PersonCommand.SayHowToReach(ANN, Optional.empty(), Optional.empty()),
+                        CommandOptions.now()))
+            .contains("kept by its business unit"),
+        "of themself alone");
+    String bytes =
+        place.casework().record().ofPartnership(place.ann()).orElseThrow().stored().stream()
+            .map(entry -> entry.content().utf8())
+            .collect(Collectors.joining());
+    for (String personal : List.of("Field", "ben@", "07700", "01632", "2026-01-19")) {
+      assertFalse(bytes.contains(personal), personal);
+    }
+    List<ErasureCommand.Erase.Answer> all =
+        place.casework().record().ofPartnership(place.ann()).orElseThrow().entries().stream()
+            .filter(entry -> entry.place() > 2)
+            .flatMap(
+                entry ->
+                    entry.what().answers().entrySet().stream()
+                        .filter(answer -> answer.getValue() instanceof Value.Personal)
+                        .map(
+                            answer ->
+                                new ErasureCommand.Erase.Answer(entry.place(), answer.getKey())))
+            .toList();
+    assertEquals(7, all.size(), "name, address, telephone twice, and three parts of the cover");
+    done(
+        place
+            .casework()
+            .people()
+            .execute(
+                place.ann(),
+                new ErasureCommand.Erase(all, "He asked for it."),
+                CommandOptions.now().withVersionTag(view.tag())));
+    assertEquals(new PersonRow(BEN, "Name erased"), row(db, BEN));
+    assertFalse(db.get(tx -> tx.appointments().people(db.here())).toString().contains("Field"));
+  }
+
+  private static PersonRow row(TestStore db, PersonId person) {
+    return db.get(tx -> tx.appointments().people(db.here())).stream()
+        .filter(personRow -> personRow.person().equals(person))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void can_be_covered_by_a_current_user_for_future_days(TestStore db) {
+    Fixture place = begun(db);
+    done(place.acceptInvitation(BEN, place.invited(WORKS)));
+    Map.of(
+            new CoverPeriod(BEN, TODAY, TODAY), "nobody covers for themself",
+            new CoverPeriod(EVE, TODAY, TODAY), "who holds something",
+            new CoverPeriod(ANN, TODAY, TODAY.minusDays(1)), "on or after the first",
+            new CoverPeriod(ANN, TODAY.minusDays(9), TODAY.minusDays(1)), "today or later")
+        .forEach(
+            (cover, says) ->
+                assertTrue(
+                    refused(
+                            place.does(
+                                new PersonCommand.SayHowToReach(
+                                    BEN, Optional.empty(), Optional.of(cover))))
+                        .contains(says),
+                    says));
+    assertTrue(
+        refused(
+                place.does(
+                    new PersonCommand.SayHowToReach(BEN, Optional.of("ring me"), Optional.empty())))
+            .contains("telephone number"));
+  }
+}

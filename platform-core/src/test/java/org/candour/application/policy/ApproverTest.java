@@ -1,0 +1,200 @@
+package org.candour.application.policy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.lang.reflect.RecordComponent;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.BackgroundWork;
+import org.candour.application.Casework;
+import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.casemigration.DryRunService;
+import org.candour.application.casemigration.DryRunView;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.command.PolicyVersionCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.StoredCalendar;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.Northshire;
+import org.candour.engine.PathwayFixtures;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** The policy names a schools post as the approver of the business unit's drafts. */
+@OnDatabase
+@DisplayName("A policy approver outside the business unit")
+class ApproverTest {
+  private static final String SECOND = "second";
+  private static final LocalDate FEBRUARY = LocalDate.of(2026, 2, 1);
+  private static final Instant NOW = TestStore.NOW;
+
+  /** The first version gives agencies 10 days, the second 8. */
+  private static final PolicyTextService TEXTS =
+      new PolicyTextService() {
+        private final Framework first = approvedBySchools(Northshire.FIRST);
+        private final Framework second =
+            Northshire.version(2, FEBRUARY, PathwayFixtures.rapidReview(8));
+
+        @Override
+        public Map<String, ByteString> bundled() {
+          return Map.of();
+        }
+
+        @Override
+        public Framework framework(ByteString text) {
+          return text.utf8().equals(SECOND) ? second : first;
+        }
+
+        @Override
+        public WorkingCalendar calendar(String region, StoredCalendar stored) {
+          return new WorkingCalendar(
+              region, stored.version(), Map.of(), LocalDate.of(2028, 12, 31));
+        }
+      };
+
+  private static Framework approvedBySchools(Framework plain) {
+    RecordComponent[] parts = Framework.class.getRecordComponents();
+    try {
+      Object[] values = new Object[parts.length];
+      for (int i = 0; i < parts.length; i++) {
+        values[i] =
+            parts[i].getName().equals("approving")
+                ? Set.of("head")
+                : parts[i].getAccessor().invoke(plain);
+      }
+      return Framework.class
+          .getDeclaredConstructor(
+              Arrays.stream(parts).map(RecordComponent::getType).toArray(Class<?>[]::new))
+          .newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("a framework", e);
+    }
+  }
+
+  private static AppointmentCommand.Appoint appointment(String person, String agency, String post) {
+    return new AppointmentCommand.Appoint(
+        new PersonId(person),
+        agency,
+        new HoldsPost(post),
+        LocalDate.of(2026, 1, 14),
+        Optional.empty(),
+        Map.of());
+  }
+
+  @Test
+  void sees_only_the_date_changes_for_cases_they_cannot_access(TestStore db) {
+    ReferenceDataCache policies = new ReferenceDataCache(TEXTS);
+    new InitialAppointmentService(db.store(), policies, () -> NOW)
+        .appoint(
+            db.here(),
+            List.of(
+                new InitialAppointmentService.First(
+                    "Ann Carter", appointment("ann", "council", "manager"))));
+    TenantUser ann = new TenantUser(db.here(), new PersonId("ann"));
+    TenantUser mo = new TenantUser(db.here(), new PersonId("mo"));
+    Casework casework = new Casework(db.store(), policies, () -> NOW);
+    for (PeopleCommand named :
+        List.of(
+            new PersonCommand.NamePerson(mo.person(), "Mo Hall"),
+            appointment("mo", "schools", "head"))) {
+      RequestedReturnsFixture.done(casework.people().execute(ann, named, CommandOptions.now()));
+    }
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "council",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("A fall.")));
+    String reference =
+        RequestedReturnsFixture.done(casework.cases().refer(ann, referral, CommandOptions.now()))
+            .reference();
+    assertTrue(casework.cases().view(mo, reference).isEmpty(), "it does not open for them");
+
+    DraftView begun =
+        RequestedReturnsFixture.done(
+            casework
+                .drafts()
+                .execute(
+                    ann,
+                    new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()),
+                    CommandOptions.now()));
+    String draft = begun.draft().id();
+    assertTrue(casework.versions().changesNothing(ann, begun));
+    assertTrue(
+        casework
+                .versions()
+                .execute(
+                    ann,
+                    new PolicyVersionCommand.SendDraft(draft, 1, FEBRUARY, "Nothing."),
+                    CommandOptions.now())
+            instanceof Outcome.Refused,
+        "there is nothing to approve");
+    assertEquals(List.of("Mo Hall"), casework.versions().approvers(ann, Set.of(ann.person())));
+    assertEquals(List.of(), casework.versions().approvers(ann, Set.of(ann.person(), mo.person())));
+    RequestedReturnsFixture.done(
+        casework
+            .drafts()
+            .execute(
+                ann,
+                new PolicyDraftCommand.ReviseDraft(draft, 1, SECOND, ""),
+                CommandOptions.now()));
+    VersionView sent =
+        RequestedReturnsFixture.done(
+            casework
+                .versions()
+                .execute(
+                    ann,
+                    new PolicyVersionCommand.SendDraft(draft, 2, FEBRUARY, "Two days less."),
+                    CommandOptions.now()));
+    VersionView waits = casework.versions().find(mo, sent.version()).orElseThrow();
+    assertTrue(waits.approves());
+
+    String tried = DryRunService.version(sent.version());
+    assertTrue(casework.trials().begin(mo, tried, ByteString.utf8(SECOND)).isPresent());
+    BackgroundWork behind = new BackgroundWork(casework, db.store(), policies, TEXTS, () -> NOW);
+    while (behind.runNextBatch(db.here(), "node")) {
+      // until no work remains
+    }
+    DryRunView.ChangeView change =
+        casework.trials().view(mo, tried).orElseThrow().changes().stream()
+            .filter(changeView -> changeView.step().equals("Return what you hold"))
+            .findFirst()
+            .orElseThrow();
+    assertEquals(List.of(), change.cases(), "no name");
+    assertEquals(1, change.count());
+    assertTrue(change.unnamed().get(0).to().isPresent(), "the day");
+    assertEquals(
+        1, casework.trials().view(ann, tried).orElseThrow().changes().get(0).cases().size());
+
+    RequestedReturnsFixture.done(
+        casework
+            .versions()
+            .execute(
+                mo,
+                new PolicyVersionCommand.ApproveVersion(sent.version(), sent.sha256()),
+                CommandOptions.now()));
+    assertTrue(casework.trials().view(mo, tried).isEmpty(), "only while it waits for them");
+  }
+}
