@@ -7314,6 +7314,7 @@ components:
             - account-confirmation-requested
             - account-confirmed
             - account-declined
+            - organisation-recorded
             - how-to-reach
             - appointed
             - appointment-ended

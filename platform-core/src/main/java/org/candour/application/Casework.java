@@ -20,6 +20,7 @@ import org.candour.application.meetings.DutyService;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.minutes.MinutesService;
 import org.candour.application.notes.NoteService;
+import org.candour.application.organisations.OrganisationService;
 import org.candour.application.people.InvitationAcceptance;
 import org.candour.application.people.PeopleService;
 import org.candour.application.policy.DraftService;
@@ -92,6 +93,11 @@ public class Casework {
 
   public PeopleService people() {
     return new PeopleService(runner, queries);
+  }
+
+  /** Returns the service for the directory of named organisations. */
+  public OrganisationService organisations() {
+    return new OrganisationService(runner, queries);
   }
 
   public InvitationAcceptance invitationAcceptance() {

@@ -18,6 +18,7 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.ProgressEvent;
@@ -145,6 +146,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
               Map.entry(
                   InvitationEvent.AccountDeclined.class,
+                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
+              Map.entry(
+                  OrganisationEvent.OrganisationRecorded.class,
                   new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
               Map.entry(PersonEvent.HowToReach.class, fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(CalendarEvent.DaysClosed.class, fallbackTo(DutyEvent.DutyDone.class)),

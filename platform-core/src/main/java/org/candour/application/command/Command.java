@@ -24,6 +24,7 @@ public sealed interface Command
         MeetingCommand,
         MinutesCommand,
         NewMeetingCommand,
+        OrganisationCommand,
         PeopleCommand,
         PolicyDraftCommand,
         PolicyVersionCommand,

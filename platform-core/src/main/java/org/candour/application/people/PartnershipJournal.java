@@ -155,7 +155,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
    * Returns the display name, or a placeholder if it was erased. The person and their appointments
    * remain.
    */
-  static String displayName(Value name) {
+  public static String displayName(Value name) {
     return name.open() instanceof Value.Text text ? text.text() : NAME_ERASED;
   }
 

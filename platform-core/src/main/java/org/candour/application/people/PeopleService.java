@@ -115,20 +115,27 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
         || command instanceof InvitationCommand.DeclineAccount)) {
       return Optional.empty();
     }
+    InvitedPerson invitee = latestInvitee(view.roster());
+    return deliver(
+        change, invitee, view.names().getOrDefault(invitee.person().value(), ""), handsOver);
+  }
+
+  static InvitedPerson latestInvitee(Roster roster) {
+    return roster.invited().values().stream()
+        .max(Comparator.comparing(InvitedPerson::place))
+        .orElseThrow();
+  }
+
+  static Optional<IssuedInvitationLink> deliver(
+      CommandContext change, InvitedPerson invitee, String name, boolean handsOver) {
     if (SandboxId.isSandbox(change.partnership())) {
       throw new RollbackException(new Outcome.Refused<>(List.of(SANDBOX_INVITATION_REFUSED)));
     }
-    InvitedPerson invitedPerson =
-        view.roster().invited().values().stream()
-            .max(Comparator.comparing(InvitedPerson::place))
-            .orElseThrow();
     InvitationLinkIssuer links = new InvitationLinkIssuer(MailEnqueuer.of(change.request()));
     if (handsOver) {
-      return Optional.of(
-          links.issue(
-              invitedPerson, view.names().getOrDefault(invitedPerson.person().value(), "")));
+      return Optional.of(links.issue(invitee, name));
     }
-    links.send(invitedPerson);
+    links.send(invitee);
     return Optional.empty();
   }
 }

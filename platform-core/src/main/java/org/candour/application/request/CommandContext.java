@@ -52,6 +52,13 @@ public record CommandContext(RequestContext request, CommandOptions terms) {
     return request.person();
   }
 
+  /** Returns a context that sees the people and organisations this command has added so far. */
+  public CommandContext reloaded() {
+    PartnershipData data = data().reloaded(now());
+    Caller caller = Caller.of(caller().who(), data, now()).orElseThrow();
+    return new CommandContext(new RequestContext(caller, data, tx(), now()), terms);
+  }
+
   public EventTime happened() {
     return terms.happened().orElse(new AtInstant(now()));
   }

@@ -35,6 +35,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.people.Directory;
 import org.candour.engine.people.PeopleFile;
 import org.candour.proof.ByteString;
 
@@ -57,6 +58,8 @@ public final class PartnershipData {
   private final Set<PersonId> reached;
   private final Map<PersonId, PersonRow> contactDetails;
   private final List<WebhookRow> callbacks;
+  private final Directory directory;
+  private final ReferenceDataCache policies;
   private Optional<Map<String, String>> names;
 
   /** Loads the data in force on the day of the given instant. */
@@ -77,8 +80,20 @@ public final class PartnershipData {
     this.reached = data.reached();
     this.contactDetails = data.reaches();
     this.callbacks = data.callbacks();
+    this.directory = data.directory();
+    this.policies = policies;
     this.recent = policies.recentJournals();
     this.versions = version -> policies.calendar(data.region(), version);
+  }
+
+  /** Returns a new view that includes this transaction's changes to people and organisations. */
+  PartnershipData reloaded(java.time.Instant now) {
+    return new PartnershipData(p, tx, policies, policies.uncached(p, tx, now));
+  }
+
+  /** Returns the named organisations. */
+  public Directory directory() {
+    return directory;
   }
 
   public FrameworkHistory history() {

@@ -10,6 +10,7 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.people.Directory;
 
 /**
  * The data shared by all cases of a partnership.
@@ -20,6 +21,7 @@ import org.candour.domain.time.WorkingCalendar;
  * @param reached the people who have a work email address
  * @param reaches the contact details of those with a telephone number or cover
  * @param callbacks the registered webhooks
+ * @param directory the named organisations, which every version in the history also knows
  */
 record ReferenceData(
     PartnershipRepository.Newest newest,
@@ -30,4 +32,5 @@ record ReferenceData(
     Map<String, String> names,
     Set<PersonId> reached,
     Map<PersonId, PersonRow> reaches,
-    List<WebhookRow> callbacks) {}
+    List<WebhookRow> callbacks,
+    Directory directory) {}

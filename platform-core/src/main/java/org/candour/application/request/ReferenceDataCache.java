@@ -9,19 +9,26 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.candour.application.cdi.SingletonBean;
+import org.candour.application.command.StoredNames;
 import org.candour.application.journal.AppointmentRowMapper;
+import org.candour.application.journal.JournalReader;
+import org.candour.application.store.Ids;
 import org.candour.application.store.PartnershipRepository;
 import org.candour.application.store.PersonRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredCalendar;
+import org.candour.application.store.StoredEntry;
 import org.candour.application.store.StoredFramework;
 import org.candour.application.store.webhooks.WebhookRepository;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.people.Directory;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.proof.ByteString;
 
@@ -63,6 +70,19 @@ public class ReferenceDataCache {
         && cached.region().equals(region(cached.history(), now))) {
       return cached;
     }
+    ReferenceData read = load(partnership, newest, tx, now);
+    lastRead.put(partnership, read);
+    return read;
+  }
+
+  /** Loads the reference data without caching it, for a transaction that has just changed it. */
+  ReferenceData uncached(PartnershipId partnership, Store.Tx tx, Instant now) {
+    return load(partnership, tx.partnerships().newest(partnership).orElseThrow(), tx, now);
+  }
+
+  private ReferenceData load(
+      PartnershipId partnership, PartnershipRepository.Newest newest, Store.Tx tx, Instant now) {
+    ReferenceData cached = lastRead.get(partnership);
     Set<Integer> withdrawn = tx.partnerships().withdrawn(partnership);
     FrameworkHistory history =
         cached != null
@@ -71,28 +91,40 @@ public class ReferenceDataCache {
             ? cached.history()
             : history(partnership, withdrawn, tx);
     List<PersonRow> people = people(partnership, tx);
-    ReferenceData read =
-        new ReferenceData(
-            newest,
-            history,
-            region(history, now),
-            calendar(partnership, region(history, now), tx),
-            new Appointments(
-                tx.appointments().all(partnership).stream()
-                    .map(AppointmentRowMapper::appointment)
-                    .toList()),
-            names(people),
-            people.stream()
-                .filter(personRow -> personRow.address().isPresent())
-                .map(PersonRow::person)
-                .collect(Collectors.toUnmodifiableSet()),
-            people.stream()
-                .filter(
-                    personRow -> personRow.cover().isPresent() || personRow.telephone().isPresent())
-                .collect(Collectors.toUnmodifiableMap(PersonRow::person, personRow -> personRow)),
-            tx.repository(WebhookRepository.class).all(partnership));
-    lastRead.put(partnership, read);
-    return read;
+    Directory directory = directory(partnership, tx);
+    return new ReferenceData(
+        newest,
+        history.withOrganisations(directory.asAgencies()),
+        region(history, now),
+        calendar(partnership, region(history, now), tx),
+        new Appointments(
+            tx.appointments().all(partnership).stream()
+                .map(AppointmentRowMapper::appointment)
+                .toList()),
+        names(people),
+        people.stream()
+            .filter(personRow -> personRow.address().isPresent())
+            .map(PersonRow::person)
+            .collect(Collectors.toUnmodifiableSet()),
+        people.stream()
+            .filter(personRow -> personRow.cover().isPresent() || personRow.telephone().isPresent())
+            .collect(Collectors.toUnmodifiableMap(PersonRow::person, personRow -> personRow)),
+        tx.repository(WebhookRepository.class).all(partnership),
+        directory);
+  }
+
+  private static Directory directory(PartnershipId partnership, Store.Tx tx) {
+    String journal = Ids.ofPartnership(partnership);
+    String kind = StoredNames.of(OrganisationEvent.OrganisationRecorded.class);
+    List<StoredEntry> entries =
+        tx.journals().of(partnership, journal).stream()
+            .filter(entry -> entry.kind().equals(kind))
+            .toList();
+    return Directory.in(
+        JournalReader.read(
+            JournalSubject.ofPartnership(partnership.value()),
+            entries,
+            entries.isEmpty() ? List.of() : tx.journals().values(partnership, journal)));
   }
 
   private FrameworkHistory history(PartnershipId partnership, Set<Integer> withdrawn, Store.Tx tx) {

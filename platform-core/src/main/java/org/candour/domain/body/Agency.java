@@ -4,15 +4,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An organisation in the partnership.
+ * A party that can refer a case, be asked for a return and own actions: an agency of the framework,
+ * or a named {@link Organisation} under one.
  *
  * <p>Rules refer to agency tags so that they survive reorganisations: a rule for the "health
  * partner" applies to whichever agency has that tag on the day.
  *
  * @param follows the predecessor agency whose duties this one took over, if any
+ * @param parent for a named organisation, the id of the framework's agency that it is listed under
  */
-public record Agency(String id, String name, Set<String> tags, Optional<String> follows) {
+public record Agency(
+    String id, String name, Set<String> tags, Optional<String> follows, Optional<String> parent) {
   public Agency {
     tags = Set.copyOf(tags);
+  }
+
+  /** Creates an agency of the framework. */
+  public Agency(String id, String name, Set<String> tags, Optional<String> follows) {
+    this(id, name, tags, follows, Optional.empty());
+  }
+
+  /** Returns whether it comes from the partnership's directory rather than its framework. */
+  public boolean isOrganisation() {
+    return parent.isPresent();
   }
 }

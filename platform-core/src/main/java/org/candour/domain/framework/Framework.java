@@ -3,6 +3,7 @@ package org.candour.domain.framework;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ import org.candour.domain.time.CountingConvention;
  *     partnership to confirm
  * @param bankHolidays the region whose bank holidays are non-working days
  * @param words the partnership's own terms for shared concepts
+ * @param agencies the policy's agencies and, once loaded for a partnership, its named organisations
  * @param appointmentAsks the questions that may be asked about an appointee
  * @param tags the label of each tag used on agencies, posts and seats
  * @param beside the additional rules cited by its sections
@@ -208,6 +210,34 @@ public record Framework(
 
   /** Returns a copy with another version number and effective date. */
   public Framework as(int number, LocalDate from) {
+    return copy(number, from, agencies);
+  }
+
+  /**
+   * Returns a copy whose agencies are the policy's own followed by these named organisations, so
+   * that every rule about "an agency" also applies to each organisation.
+   */
+  public Framework withOrganisations(List<Agency> organisations) {
+    if (organisations.equals(organisations())) {
+      return this;
+    }
+    Map<String, Agency> all = new LinkedHashMap<>();
+    Stream.concat(policyAgencies().stream(), organisations.stream())
+        .forEach(agency -> all.putIfAbsent(agency.id(), agency));
+    return copy(version, inForceFrom, all);
+  }
+
+  /** Returns the agencies that the policy itself defines. */
+  public List<Agency> policyAgencies() {
+    return agencies.values().stream().filter(agency -> !agency.isOrganisation()).toList();
+  }
+
+  /** Returns the named organisations from the partnership's directory. */
+  public List<Agency> organisations() {
+    return agencies.values().stream().filter(Agency::isOrganisation).toList();
+  }
+
+  private Framework copy(int number, LocalDate from, Map<String, Agency> parties) {
     return new Framework(
         partnership,
         name,
@@ -218,7 +248,7 @@ public record Framework(
         assumedCounting,
         bankHolidays,
         words,
-        agencies,
+        parties,
         posts,
         bodies,
         facts,

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.body.Agency;
 
 /**
  * All published versions of a partnership's framework. No two take effect on the same day.
@@ -31,6 +32,19 @@ public record FrameworkHistory(
   /** Creates a history in which agency-wide access to cases never applied. */
   public FrameworkHistory(List<Framework> versions) {
     this(versions, Optional.empty());
+  }
+
+  /** Returns a copy in which every version knows these named organisations. */
+  public FrameworkHistory withOrganisations(List<Agency> organisations) {
+    return new FrameworkHistory(
+        versions.stream().map(version -> version.withOrganisations(organisations)).toList(),
+        everybodyUntil,
+        withdrawn.stream().map(version -> version.withOrganisations(organisations)).toList());
+  }
+
+  /** Returns the named organisations, which are the same in every version. */
+  public List<Agency> organisations() {
+    return versions.isEmpty() ? List.of() : versions.get(0).organisations();
   }
 
   /** Returns the version in force on a day. */

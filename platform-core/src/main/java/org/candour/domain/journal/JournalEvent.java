@@ -28,6 +28,7 @@ public sealed interface JournalEvent
         InvitationEvent,
         MeetingEvent,
         MinutesEvent,
+        OrganisationEvent,
         PersonEvent,
         PolicyEvent,
         RestoreEvent,

@@ -207,7 +207,7 @@ public sealed interface Owner {
   }
 
   /**
-   * Every agency of the partnership, or every agency with a tag, whether involved or not.
+   * Every agency of the framework, or every agency with a tag, whether involved or not.
    *
    * @param tag empty for all agencies
    */
@@ -215,6 +215,7 @@ public sealed interface Owner {
     @Override
     public SortedSet<String> asked(Set<String> involved, Register register) {
       return register.agencies().stream()
+          .filter(agency -> !agency.isOrganisation())
           .filter(agency -> tag.map(agency.tags()::contains).orElse(true))
           .map(Agency::id)
           .collect(Collectors.toCollection(TreeSet::new));

@@ -20,6 +20,7 @@ import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.ProgressEvent;
@@ -150,6 +151,7 @@ public final class Audiences {
                   PolicyEvent.PolicyReturned.class,
                   PolicyEvent.PolicyWithdrawn.class,
                   PolicyEvent.ReadingConfirmed.class,
+                  OrganisationEvent.OrganisationRecorded.class,
                   WebhookEvent.ProgramTold.class,
                   RestoreEvent.DatabaseRestored.class,
                   CalendarEvent.DaysClosed.class,

@@ -47,7 +47,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
     if (recipient instanceof Owner.HolderOf holderOf
         && version.filter(framework -> requiredInEveryAgency(holderOf, framework)).isPresent()) {
       Set<PersonId> people = people(recipient);
-      return version.get().agencies().values().stream()
+      return version.get().policyAgencies().stream()
           .filter(agency -> people.stream().noneMatch(person -> holdsFor(person, holderOf, agency)))
           .map(Agency::name)
           .toList();

@@ -40,7 +40,8 @@ public record VersionTrial(FrameworkHistory frameworks, Framework to) {
    */
   public static VersionTrial draft(FrameworkHistory frameworks, Framework draft) {
     int next = frameworks.versions().stream().mapToInt(Framework::version).max().orElse(0) + 1;
-    Framework numbered = draft.as(next, LocalDate.MAX);
+    Framework numbered =
+        draft.as(next, LocalDate.MAX).withOrganisations(frameworks.organisations());
     List<Framework> all = new ArrayList<>(frameworks.versions());
     all.add(numbered);
     return new VersionTrial(new FrameworkHistory(all, frameworks.everybodyUntil()), numbered);

@@ -21,6 +21,7 @@ import org.candour.domain.journal.CalendarEvent.DaysOpened;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
@@ -47,6 +48,8 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
       validateAppointment(appointed);
     } else if (event instanceof AppointmentEnded appointmentEnded) {
       validateEnd(appointmentEnded);
+    } else if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
+      new OrganisationValidator(context, judgement).validate(organisation);
     } else if (event instanceof ProgramTold) {
       if (!context.isBusinessUnit()) {
         judgement.addViolation(

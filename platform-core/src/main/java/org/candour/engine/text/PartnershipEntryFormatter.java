@@ -22,6 +22,7 @@ import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
 import org.candour.domain.journal.InvitationEvent.PersonInvited;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
@@ -55,6 +56,7 @@ public record PartnershipEntryFormatter(
           HowToReach.COVERED_BY,
           HowToReach.COVERED_FROM,
           HowToReach.COVERED_UNTIL,
+          OrganisationEvent.OrganisationRecorded.MAILBOX,
           Corrected.WITHDRAWN,
           "reason",
           "why");
@@ -120,6 +122,9 @@ public record PartnershipEntryFormatter(
           .map(AppointmentStatus::appointment)
           .map(a -> name(a.person()) + " ends: " + FrameworkNames.holding(framework, a.holding()))
           .orElse("An appointment ends");
+    }
+    if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
+      return OrganisationEntryFormatter.title(organisation);
     }
     if (event instanceof SampleDrawn sampleDrawn) {
       return "A sample of "
@@ -213,6 +218,9 @@ public record PartnershipEntryFormatter(
       return howToReach.answers().isEmpty()
           ? List.of("Nothing is said any more.")
           : contactDetails(howToReach);
+    }
+    if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
+      return OrganisationEntryFormatter.details(organisation, framework);
     }
     if (event instanceof Appointed appointed) {
       return List.of(
@@ -359,6 +367,9 @@ public record PartnershipEntryFormatter(
 
   /** Returns the label of an answer. */
   public String label(String field) {
+    if (field.equals(OrganisationEvent.OrganisationRecorded.MAILBOX)) {
+      return "Team mailbox";
+    }
     Field asked = framework.appointmentAsks().get(field);
     return asked == null ? LABELS.getOrDefault(field, field) : asked.label();
   }

@@ -89,6 +89,7 @@ import org.candour.domain.journal.MeetingEvent.MeetingLinked;
 import org.candour.domain.journal.MeetingEvent.MeetingMoved;
 import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
 import org.candour.domain.journal.MinutesEvent.MinutesSent;
+import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.PolicyEvent.PolicyApproved;
@@ -271,6 +272,8 @@ class JournalFormatTest {
             new PersonId("invited 1"), MO, true, ANSWERS),
         new InvitationEvent.AccountConfirmed(7),
         new InvitationEvent.AccountDeclined(7),
+        new OrganisationEvent.OrganisationRecorded(
+            "org-1", "schools", "Mill School", "Ash", false, ANSWERS),
         new PersonEvent.HowToReach(MO, ANSWERS),
         new Appointed(
             "a1",

@@ -57,7 +57,7 @@ final class DuplicateNameCheck implements SemanticChecks.Check {
   }
 
   private static Stream<Named> agencies(Framework framework) {
-    return framework.agencies().values().stream()
+    return framework.policyAgencies().stream()
         .map(agency -> new Named(agency.name(), "agencies", agency.id(), "the agency"));
   }
 

@@ -119,7 +119,7 @@ record FrameworkDisplayNames(Framework framework) {
 
   /** Returns the names of the agencies with a tag. */
   List<String> tagged(String tag) {
-    return framework.agencies().values().stream()
+    return framework.policyAgencies().stream()
         .filter(agency -> agency.tags().contains(tag))
         .map(agency -> agency.name())
         .toList();

@@ -96,7 +96,7 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
   }
 
   private List<Term> organisations() {
-    return framework().agencies().values().stream()
+    return framework().policyAgencies().stream()
         .map(agency -> Term.of(agency.name(), agency(agency), "agencies." + agency.id()))
         .toList();
   }

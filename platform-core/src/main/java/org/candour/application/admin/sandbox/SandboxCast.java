@@ -42,7 +42,7 @@ record SandboxCast(Framework framework) {
   private List<Role> holders(Post post) {
     List<String> agencies =
         post.inEvery()
-            ? framework.agencies().values().stream().map(Agency::id).toList()
+            ? framework.policyAgencies().stream().map(Agency::id).toList()
             : List.of(post.agency().orElseGet(this::defaultAgency));
     return agencies.stream()
         .map(
@@ -69,7 +69,7 @@ record SandboxCast(Framework framework) {
    * agency.
    */
   private String defaultAgency() {
-    return framework.agencies().values().stream()
+    return framework.policyAgencies().stream()
         .min(Comparator.comparing(agency -> !agency.tags().contains("local-authority")))
         .map(Agency::id)
         .orElseThrow();

@@ -1,0 +1,87 @@
+package org.candour.application.organisations;
+
+import java.util.Optional;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.OrganisationCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.people.ContactEnroller;
+import org.candour.application.people.EnrolledContact;
+import org.candour.application.request.Caller;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+
+/** Commands and queries on a partnership's directory of named organisations. */
+public record OrganisationService(CommandRunner runner, QueryRunner queries) {
+  /** The prefix of the fields in reasons that concern the contact. */
+  public static final String CONTACT = "contact.";
+
+  /**
+   * The result of a command.
+   *
+   * @param contact the contact that it added; empty if none, or if the request was a repeat
+   */
+  public record Saved(String organisation, Optional<EnrolledContact> contact) {}
+
+  /** Returns the directory. Empty unless the user is in the business unit or is the scrutineer. */
+  public Optional<DirectoryView> view(TenantUser who) {
+    return queries.read(who, OrganisationService::view).flatMap(view -> view);
+  }
+
+  private static Optional<DirectoryView> view(RequestContext request) {
+    Caller caller = request.caller();
+    return caller.runs() || caller.scrutinises()
+        ? Optional.of(
+            new DirectoryView(caller, request.data().directory().all(), Contact.byAgency(request)))
+        : Optional.empty();
+  }
+
+  public Outcome<Saved> execute(
+      TenantUser who, OrganisationCommand command, CommandOptions options) {
+    return runner.write(
+        who,
+        command,
+        options,
+        Optional.empty(),
+        change -> {
+          Saved saved = apply(change, command);
+          return new CommandRunner.Written<>(saved, saved.organisation());
+        },
+        organisation -> new Outcome.Done<>(new Saved(organisation, Optional.empty())));
+  }
+
+  private static Saved apply(CommandContext change, OrganisationCommand command) {
+    if (command instanceof OrganisationCommand.AddOrganisation add) {
+      String id = new OrganisationWriter(change).add(add.details());
+      return new Saved(
+          id,
+          add.contact()
+              .map(
+                  contact ->
+                      new ContactEnroller(change.reloaded(), add.handOver())
+                          .enrol(id, contact, CONTACT)));
+    }
+    if (command instanceof OrganisationCommand.ChangeOrganisation update) {
+      requireOrganisation(change, update.organisation());
+      new OrganisationWriter(change)
+          .change(update.organisation(), update.details(), update.archived());
+      return new Saved(update.organisation(), Optional.empty());
+    }
+    OrganisationCommand.AddContact add = (OrganisationCommand.AddContact) command;
+    requireOrganisation(change, add.organisation());
+    return new Saved(
+        add.organisation(),
+        Optional.of(
+            new ContactEnroller(change, add.handOver())
+                .enrol(add.organisation(), add.contact(), CONTACT)));
+  }
+
+  private static void requireOrganisation(CommandContext change, String id) {
+    if (!change.caller().runs() || change.data().directory().find(id).isEmpty()) {
+      throw new RollbackException(new Outcome.NotFound<>("organisation"));
+    }
+  }
+}

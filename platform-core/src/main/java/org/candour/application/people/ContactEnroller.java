@@ -1,0 +1,158 @@
+package org.candour.application.people;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.InvitationCommand;
+import org.candour.application.command.NewContact;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.FieldPrefix;
+import org.candour.application.request.PartnershipData;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.people.ContactDetails;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.Roster;
+import org.candour.engine.people.WorkEmailAddress;
+
+/**
+ * Makes a person a contact of an agency or organisation from their name and email address. A known
+ * person keeps their one account, however many organisations they serve; anyone else is invited.
+ *
+ * @param handOver whether an invitation link is returned to pass on, instead of being emailed
+ */
+public record ContactEnroller(CommandContext change, boolean handOver) {
+  /** Enrols the contact, or rolls back with reasons whose fields start with the given prefix. */
+  public EnrolledContact enrol(String agency, NewContact contact, String fieldPrefix) {
+    return FieldPrefix.apply(fieldPrefix, () -> enrol(agency, contact));
+  }
+
+  private EnrolledContact enrol(String agency, NewContact contact) {
+    Roster roster = journal().roster();
+    String address = WorkEmailAddress.extract(contact.address());
+    Optional<PersonId> known = withAddress(roster, address);
+    if (known.isPresent()) {
+      return addKnown(roster, known.get(), agency, contact);
+    }
+    Optional<PersonId> namesake = withoutAddress(roster, agency, contact.name());
+    if (namesake.isPresent() && !address.isEmpty()) {
+      append(
+          new PersonCommand.NamePerson(
+              namesake.get(), contact.name().strip(), Optional.of(address)));
+      return addKnown(roster, namesake.get(), agency, contact);
+    }
+    Roster after =
+        append(
+            new InvitationCommand.InvitePerson(
+                contact.name().strip(),
+                address,
+                contact.telephone(),
+                agency,
+                new WorksFor(agency),
+                today(),
+                Optional.empty(),
+                Map.of(),
+                handOver));
+    return invited(after, agency);
+  }
+
+  /** Sends a pending invitation again, which invalidates its previous link. */
+  public EnrolledContact inviteAgain(String agency, PersonId invitee) {
+    return invited(append(new InvitationCommand.InviteAgain(invitee, handOver)), agency);
+  }
+
+  private EnrolledContact invited(Roster roster, String agency) {
+    InvitedPerson invitee = PeopleService.latestInvitee(roster);
+    String name = name(roster, invitee.person());
+    return new EnrolledContact(
+        agency, invitee.person(), name, PeopleService.deliver(change, invitee, name, handOver));
+  }
+
+  private EnrolledContact addKnown(
+      Roster roster, PersonId person, String agency, NewContact contact) {
+    if (current(roster, person).noneMatch(held -> held.agency().equals(agency))) {
+      append(
+          new AppointmentCommand.Appoint(
+              person, agency, new WorksFor(agency), today(), Optional.empty(), Map.of()));
+    }
+    ContactDetails details = roster.contactDetails(person);
+    if (contact.telephone().isPresent() && !contact.telephone().equals(details.telephone())) {
+      append(
+          new PersonCommand.SayHowToReach(
+              person,
+              contact.telephone(),
+              details.cover().filter(cover -> !cover.until().isBefore(today()))));
+    }
+    boolean linkExpired =
+        roster
+            .invitation(person)
+            .filter(invitee -> !change.now().isBefore(invitee.until()))
+            .isPresent();
+    return linkExpired
+        ? inviteAgain(agency, person)
+        : new EnrolledContact(agency, person, name(roster, person), Optional.empty());
+  }
+
+  /** Leavers are left out, so that typing an old address never restores an account's access. */
+  private Optional<PersonId> withAddress(Roster roster, String address) {
+    return roster.people().stream()
+        .filter(
+            person ->
+                roster
+                    .address(person)
+                    .filter(own -> WorkEmailAddress.same(own, address))
+                    .isPresent())
+        .filter(person -> current(roster, person).findAny().isPresent())
+        .min(Comparator.comparing(PersonId::value));
+  }
+
+  private Optional<PersonId> withoutAddress(Roster roster, String agency, String name) {
+    return roster.people().stream()
+        .filter(person -> roster.address(person).isEmpty())
+        .filter(person -> name(roster, person).equalsIgnoreCase(name.strip()))
+        .filter(person -> current(roster, person).anyMatch(held -> held.agency().equals(agency)))
+        .min(Comparator.comparing(PersonId::value));
+  }
+
+  /** Returns the person's current appointments, including those reserved for an invitee. */
+  private Stream<Appointment> current(Roster roster, PersonId person) {
+    return roster.held().stream()
+        .filter(held -> !held.withdrawn())
+        .map(AppointmentStatus::appointment)
+        .filter(held -> held.person().equals(person) && held.isActiveAt(change.now()));
+  }
+
+  private static String name(Roster roster, PersonId person) {
+    return PartnershipJournal.displayName(roster.names().getOrDefault(person, new Value.Erased()));
+  }
+
+  private Roster append(PeopleCommand command) {
+    PartnershipJournal own = journal();
+    PartnershipData.Journal after =
+        own.append(
+            own.journal(),
+            change.proposal(own.toEvents(command)),
+            false,
+            change.caller().framework());
+    return Engine.roster(after.entries(), Instant.MAX);
+  }
+
+  private PartnershipJournal journal() {
+    return PartnershipJournal.of(change.request());
+  }
+
+  private LocalDate today() {
+    return LondonTime.dayOf(change.now());
+  }
+}

@@ -1,0 +1,87 @@
+package org.candour.engine.people;
+
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.Organisation;
+import org.candour.domain.journal.OrganisationEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates changes to the directory of named organisations. */
+record OrganisationValidator(PeopleContext context, ValidationResult judgement) {
+  private static final int MAX_NAME_LENGTH = 120;
+  private static final int MAX_LOCATION_LENGTH = 60;
+
+  void validate(OrganisationEvent.OrganisationRecorded event) {
+    if (!context.isBusinessUnit()) {
+      judgement.addViolation(
+          Reason.authority("Only the business unit can change the directory of organisations.")
+              .withRemedy("Ask the business unit to make the change."));
+      return;
+    }
+    Organisation proposed = Directory.toOrganisation(event);
+    Directory directory = Directory.in(context.soFar().journal());
+    validateAgency(proposed, directory);
+    validateName(proposed, directory);
+    if (proposed.mailbox().filter(address -> !WorkEmailAddress.isValid(address)).isPresent()) {
+      judgement.addViolation(Reason.input("mailbox", WorkEmailAddress.WRONG));
+    }
+    if (proposed
+        .telephone()
+        .filter(number -> !ContactDetails.isTelephoneNumber(number))
+        .isPresent()) {
+      judgement.addViolation(
+          Reason.input("telephone", "Enter a telephone number, like 01632 960 001."));
+    }
+  }
+
+  /** An organisation may stay under an agency that a later policy version has removed. */
+  private void validateAgency(Organisation proposed, Directory directory) {
+    boolean unchanged =
+        directory
+            .find(proposed.id())
+            .filter(was -> was.agency().equals(proposed.agency()))
+            .isPresent();
+    if (!unchanged
+        && context.framework().policyAgencies().stream()
+            .noneMatch(agency -> agency.id().equals(proposed.agency()))) {
+      judgement.addViolation(Reason.input("agency", "Select the agency that it comes under."));
+    }
+  }
+
+  private void validateName(Organisation proposed, Directory directory) {
+    if (proposed.name().isBlank()) {
+      judgement.addViolation(Reason.input("name", "Enter the name of the organisation."));
+    } else if (proposed.name().length() > MAX_NAME_LENGTH) {
+      judgement.addViolation(
+          Reason.input("name", "The name must be " + MAX_NAME_LENGTH + " characters or fewer."));
+    } else if (proposed.location().length() > MAX_LOCATION_LENGTH) {
+      judgement.addViolation(
+          Reason.input(
+              "location",
+              "The town or postcode must be " + MAX_LOCATION_LENGTH + " characters or fewer."));
+    } else {
+      Stream.concat(context.framework().policyAgencies().stream(), directory.asAgencies().stream())
+          .filter(other -> !other.id().equals(proposed.id()))
+          .filter(other -> normalise(other.name()).equals(normalise(proposed.displayName())))
+          .findFirst()
+          .ifPresent(other -> judgement.addViolation(duplicate(other, directory)));
+    }
+  }
+
+  private static Reason duplicate(Agency other, Directory directory) {
+    boolean archived = directory.find(other.id()).filter(Organisation::archived).isPresent();
+    return Reason.input(
+        "location",
+        other.name()
+            + (archived ? " is archived in the directory." : " is already in the directory.")
+            + " If this is a different organisation, enter a town or postcode that tells them"
+            + " apart.");
+  }
+
+  /** Ignores case, spacing and punctuation, so that "St. Mary's" matches "St Marys". */
+  private static String normalise(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
+  }
+}
