@@ -5,6 +5,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.pathway.TimeLimit;
 
 /** A test builder for duty steps. */
@@ -67,7 +68,8 @@ public record DutyBuilder(Step.Obligation step) {
         step.tells(),
         step.byReferral(),
         step.involving(),
-        true);
+        true,
+        StepLabels.NONE);
   }
 
   DutyBuilder answering(String... answers) {

@@ -49,7 +49,11 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
         .flatMap((ReviewStatus reviewStatus) -> reviewStatus.step(step))
         .filter(stepStatus -> stepStatus.step() instanceof Step.Obligation)
         .filter(stepStatus -> stepStatus.step().owner() instanceof Owner.ByAgency)
-        .filter(stepStatus -> stepStatus.state() == State.OPEN || stepStatus.state() == State.MET);
+        .filter(
+            stepStatus ->
+                stepStatus.state() == State.OPEN
+                    || stepStatus.state() == State.MET
+                    || stepStatus.overtaken());
   }
 
   /**

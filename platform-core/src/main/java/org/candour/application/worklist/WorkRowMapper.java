@@ -118,7 +118,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
     return new ListRows.WorkRow(
         item.caseReference().orElse(""),
         item.caseReference().map(r -> "Case " + r).orElse(""),
-        step.map(Step::name).orElse(item.row().step()),
+        step.map(Step::taskName).orElse(item.row().step()),
         item.row().rule(),
         agencyName(item.row().owes()).orElse(owes),
         item.row().dueAt(),

@@ -17,7 +17,21 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   /** Returns the id, unique within the review type. */
   String id();
 
+  /** Returns the name by which rules and explanations refer to the step. */
   String name();
+
+  /** Returns how the step is presented. */
+  StepLabels labels();
+
+  /** Returns the name for task lists, headings, buttons and emails. */
+  default String taskName() {
+    return labels().task().orElse(name());
+  }
+
+  /** Returns the name for the history and for lists of completed steps. */
+  default String doneName() {
+    return labels().done().orElse(name());
+  }
 
   /** Returns the governing rule. */
   Rule rule();
@@ -112,7 +126,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       List<Owner> tells,
       boolean byReferral,
       Set<String> involving,
-      boolean agreedFirst)
+      boolean agreedFirst,
+      StepLabels labels)
       implements Step {
     public Obligation {
       limits = List.copyOf(limits);
@@ -156,7 +171,19 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         boolean byReferral,
         Set<String> involving) {
       this(
-          id, name, rule, guard, limits, owner, asks, answers, tells, byReferral, involving, false);
+          id,
+          name,
+          rule,
+          guard,
+          limits,
+          owner,
+          asks,
+          answers,
+          tells,
+          byReferral,
+          involving,
+          false,
+          StepLabels.NONE);
     }
 
     /** Creates a duty that the referral does not complete and that involves no further agencies. */
@@ -194,7 +221,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       Optional<String> ladder,
       boolean recommends,
       Optional<String> business,
-      Optional<Criterion> businessWhen)
+      Optional<Criterion> businessWhen,
+      StepLabels labels)
       implements Step {
     public Decision {
       limits = List.copyOf(limits);
@@ -226,7 +254,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           ladder,
           recommends,
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          StepLabels.NONE);
     }
 
     /**
@@ -270,7 +299,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       String of,
       List<EndorsementOutcome> outcomes,
       NoResponseRule silence,
-      Optional<Integer> returns)
+      Optional<Integer> returns,
+      StepLabels labels)
       implements Step {
     public Endorsement {
       limits = List.copyOf(limits);
@@ -290,7 +320,19 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         String of,
         List<EndorsementOutcome> outcomes,
         NoResponseRule silence) {
-      this(id, name, rule, guard, limits, owner, asks, of, outcomes, silence, Optional.empty());
+      this(
+          id,
+          name,
+          rule,
+          guard,
+          limits,
+          owner,
+          asks,
+          of,
+          outcomes,
+          silence,
+          Optional.empty(),
+          StepLabels.NONE);
     }
 
     /** Returns the outcome implied by no response, or empty if the review waits. */

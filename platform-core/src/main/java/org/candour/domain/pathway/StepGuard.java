@@ -28,6 +28,8 @@ import org.candour.domain.criteria.Criterion;
  * @param reasons the situations in which taking it requires a reason
  * @param answered limits its agencies to those that gave such an answer in one of these earlier
  *     steps; empty means all
+ * @param neededUntil the decision that overtakes the step: once that is made, the step is no longer
+ *     owed, although it may still be recorded
  */
 public record StepGuard(
     Optional<Criterion> onlyWhen,
@@ -36,13 +38,26 @@ public record StepGuard(
     List<After> either,
     List<Separation> apart,
     List<ReasonRequirement> reasons,
-    List<After> answered) {
+    List<After> answered,
+    Optional<String> neededUntil) {
   public StepGuard {
     after = List.copyOf(after);
     either = List.copyOf(either);
     apart = List.copyOf(apart);
     reasons = List.copyOf(reasons);
     answered = List.copyOf(answered);
+  }
+
+  /** Creates the guard of a step that no decision overtakes. */
+  public StepGuard(
+      Optional<Criterion> onlyWhen,
+      List<After> after,
+      boolean evenWhenClosed,
+      List<After> either,
+      List<Separation> apart,
+      List<ReasonRequirement> reasons,
+      List<After> answered) {
+    this(onlyWhen, after, evenWhenClosed, either, apart, reasons, answered, Optional.empty());
   }
 
   /** Creates a guard that requires all of these steps. */

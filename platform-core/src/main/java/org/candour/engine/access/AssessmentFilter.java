@@ -134,7 +134,7 @@ record AssessmentFilter(
       if (outcomes.contains(id)) {
         steps.add(outcomeOnly(step));
       } else if (reader.hasTask(review, step)) {
-        steps.add(task(review, step));
+        steps.add(keepingOvertaken(step, task(review, step)));
         review.offers().stream().filter(offer -> isOffered(offer, step)).forEach(offers::add);
       }
     }
@@ -150,6 +150,12 @@ record AssessmentFilter(
         review.closed().filter(closed -> outcomes.contains(closed.by().id())),
         review.ended().filter(ended -> outcomes.contains(ended.by().id())),
         List.of());
+  }
+
+  private static StepStatus keepingOvertaken(StepStatus whole, StepStatus shown) {
+    return whole.overtaken() && shown.state() == State.NOT_ASKED
+        ? shown.asOvertaken(NOT_NEEDED)
+        : shown;
   }
 
   /** Other offers carry refusals that quote the criteria or the steps before. */
@@ -204,7 +210,11 @@ record AssessmentFilter(
         step.due().stream()
             .filter(due -> extendsIt || due.agency().filter(reader::speaksFor).isPresent())
             .toList();
-    boolean answered = !answers.isEmpty() && deadlines.stream().noneMatch(StepDeadline::isOpen);
+    boolean answered =
+        !answers.isEmpty()
+            && (step.overtaken()
+                ? deadlines.isEmpty()
+                : deadlines.stream().noneMatch(StepDeadline::isOpen));
     State state = answered ? State.MET : step.state();
     return new StepStatus(
         step.step(),

@@ -96,7 +96,7 @@ public record StepDeadline(
     OVERDUE,
     MET,
     MET_LATE,
-    /** An occurrence of a recurring duty that passed and cannot be made up. */
+    /** It passed and is no longer owed: a recurring duty, or one overtaken by a decision. */
     MISSED,
     /** Its step was never started and is no longer required. */
     NO_LONGER_ASKED
@@ -117,6 +117,33 @@ public record StepDeadline(
   /** Returns a copy with the time at which it was met. */
   StepDeadline met(Optional<EventTime> when) {
     return with(when, nobody);
+  }
+
+  /**
+   * Returns a copy for a step that a decision has overtaken. A deadline that had passed by then
+   * still counts as missed.
+   */
+  StepDeadline overtakenAt(EventTime decided) {
+    if (!isOpen()) {
+      return this;
+    }
+    boolean missed = !target && dueBefore.filter(end -> !decided.start().isBefore(end)).isPresent();
+    return new StepDeadline(
+        review,
+        step,
+        stepName,
+        rule,
+        owes,
+        owesName,
+        target,
+        missed ? State.MISSED : State.NO_LONGER_ASKED,
+        reckoning,
+        opens,
+        dueBefore,
+        says,
+        anchorPlace,
+        extendedFrom,
+        barred);
   }
 
   /** Returns a copy that notes if the responsible role is vacant. */

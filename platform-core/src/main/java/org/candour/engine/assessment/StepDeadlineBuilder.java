@@ -37,7 +37,7 @@ record StepDeadlineBuilder(
   private static final String AGENCY = "agency:";
 
   List<StepDeadline> of(StepStatus standing) {
-    if (standing.state() == State.NOT_ASKED) {
+    if (standing.state() == State.NOT_ASKED && !standing.overtaken()) {
       return List.of();
     }
     List<StepDeadline> all = new ArrayList<>();
@@ -178,7 +178,7 @@ record StepDeadlineBuilder(
     return new StepDeadline(
             review.id(),
             standing.step().id(),
-            standing.step().name(),
+            standing.step().taskName(),
             limit.rule(),
             owedBy.code(),
             owedBy.name(),

@@ -87,9 +87,7 @@ public final class StepReader {
   public List<StepStatus> all() {
     List<StepStatus> states =
         withRecurrencesEnded(type.steps().stream().map(s -> of(s.id())).toList());
-    return states.stream()
-        .map(s -> s.withDeadlines(deadlines.of(s)).plannedFor(planned(s)))
-        .toList();
+    return states.stream().map(s -> s.withDeadlines(dueOf(s)).plannedFor(planned(s))).toList();
   }
 
   /**
@@ -122,7 +120,13 @@ public final class StepReader {
 
   /** Returns a step's deadlines. Call it only when every step they may count from can be read. */
   List<StepDeadline> dueOf(StepStatus standing) {
-    return deadlines.of(standing);
+    List<StepDeadline> due = deadlines.of(standing);
+    return standing.overtaken()
+        ? overtakingDecision(standing.step())
+            .flatMap(StepStatus::met)
+            .map(decided -> due.stream().map(d -> d.overtakenAt(decided)).toList())
+            .orElse(due)
+        : due;
   }
 
   /**
@@ -172,7 +176,7 @@ public final class StepReader {
 
   /** Steps still outstanding when the review ends are no longer required. */
   private StepStatus computeStatus(Step step) {
-    StepStatus standing = whileOpen(step);
+    StepStatus standing = unlessOvertaken(whileOpen(step));
     return standing.isDone()
         ? standing
         : closed()
@@ -181,6 +185,31 @@ public final class StepReader {
                 closed ->
                     StepStatus.bare(step, State.NOT_ASKED, List.of(closed.reason(step.name()))))
             .orElse(standing);
+  }
+
+  /** Closes an outstanding step once the decision that it was needed for has been made. */
+  private StepStatus unlessOvertaken(StepStatus status) {
+    Step step = status.step();
+    if (status.isDone() || overtakingDecision(step).isEmpty()) {
+      return status;
+    }
+    Reason why =
+        Reason.of(
+            step.rule(),
+            "step",
+            "“" + step.taskName() + "” is no longer needed because the decision has been made.");
+    return status.state() == State.OPEN
+        ? status.asOvertaken(why)
+        : StepStatus.bare(step, State.NOT_ASKED, List.of(why));
+  }
+
+  /** Reads only what was recorded, because the decision's own guard may refer back to the step. */
+  private Optional<StepStatus> overtakingDecision(Step step) {
+    return step.guard()
+        .neededUntil()
+        .map(byId::get)
+        .flatMap(this::recorded)
+        .filter(decision -> decision.state() == State.MET);
   }
 
   private StepStatus whileOpen(Step step) {

@@ -26,6 +26,8 @@ import org.candour.engine.validation.KnownEntry;
  *     withheld; a missing agency still owes one
  * @param ladder the level that a disagreement has reached or was settled at; empty if there is none
  * @param answering the endorsement history
+ * @param overtaken whether a decision closed it as no longer needed; its state is then {@code
+ *     NOT_ASKED}, but it may still be recorded
  */
 public record StepStatus(
     Step step,
@@ -39,11 +41,60 @@ public record StepStatus(
     Optional<EventTime> planned,
     Map<String, String> byAgency,
     Optional<EscalationPosition> ladder,
-    EndorsementHistory answering) {
+    EndorsementHistory answering,
+    boolean overtaken) {
   public StepStatus {
     waitsFor = List.copyOf(waitsFor);
     due = List.copyOf(due);
     byAgency = Map.copyOf(byAgency);
+  }
+
+  /** Creates the status of a step that no decision has overtaken. */
+  public StepStatus(
+      Step step,
+      State state,
+      List<Reason> waitsFor,
+      List<StepDeadline> due,
+      Optional<String> outcome,
+      Optional<String> outcomeLabel,
+      Optional<Long> place,
+      Optional<EventTime> met,
+      Optional<EventTime> planned,
+      Map<String, String> byAgency,
+      Optional<EscalationPosition> ladder,
+      EndorsementHistory answering) {
+    this(
+        step,
+        state,
+        waitsFor,
+        due,
+        outcome,
+        outcomeLabel,
+        place,
+        met,
+        planned,
+        byAgency,
+        ladder,
+        answering,
+        false);
+  }
+
+  /** Returns a copy that is closed as no longer needed, keeping its deadlines and answers. */
+  public StepStatus asOvertaken(Reason why) {
+    return new StepStatus(
+        step,
+        State.NOT_ASKED,
+        List.of(why),
+        due,
+        outcome,
+        outcomeLabel,
+        place,
+        met,
+        planned,
+        byAgency,
+        ladder,
+        answering,
+        true);
   }
 
   /** Creates the status of a step that has not been done. */
@@ -194,7 +245,8 @@ public record StepStatus(
         planned,
         byAgency,
         escalationPosition,
-        answering);
+        answering,
+        overtaken);
   }
 
   /** Returns a copy with further reasons to wait. */
@@ -216,7 +268,8 @@ public record StepStatus(
         planned,
         byAgency,
         ladder,
-        answering);
+        answering,
+        overtaken);
   }
 
   StepStatus withDeadlines(List<StepDeadline> stepDeadlines) {
@@ -232,7 +285,8 @@ public record StepStatus(
         planned,
         byAgency,
         ladder,
-        answering);
+        answering,
+        overtaken);
   }
 
   StepStatus plannedFor(Optional<EventTime> day) {
@@ -248,7 +302,8 @@ public record StepStatus(
         day,
         byAgency,
         ladder,
-        answering);
+        answering,
+        overtaken);
   }
 
   StepStatus withState(State other) {
@@ -264,7 +319,8 @@ public record StepStatus(
         planned,
         byAgency,
         ladder,
-        answering);
+        answering,
+        overtaken);
   }
 
   StepStatus answeredBy(Map<String, String> agencies) {
@@ -280,7 +336,8 @@ public record StepStatus(
         planned,
         agencies,
         ladder,
-        answering);
+        answering,
+        overtaken);
   }
 
   /**
@@ -304,7 +361,8 @@ public record StepStatus(
         planned,
         left,
         ladder,
-        answering);
+        answering,
+        overtaken);
   }
 
   /** Returns a copy with only one agency's deadlines, for a step that agencies owe individually. */

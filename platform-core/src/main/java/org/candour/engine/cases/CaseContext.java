@@ -233,10 +233,13 @@ record CaseContext(
 
   /** Checks that the step is available now, and whether it is early or late. */
   void checkTiming(StepStatus step, ValidationResult judgement) {
-    if (step.state() == StepStatus.State.NOT_ASKED) {
-      judgement.addViolation(notRequiredReason(step));
+    // A late return is still evidence, so an overtaken step can be recorded.
+    if (!step.overtaken()) {
+      if (step.state() == StepStatus.State.NOT_ASKED) {
+        judgement.addViolation(notRequiredReason(step));
+      }
+      judgement.addViolation(step.waitsFor());
     }
-    judgement.addViolation(step.waitsFor());
     new StepTimingValidator(framework, step, judgement).checkCompleted(happened());
     new RequiredReasons(step.step(), assessment.facts())
         .owed(sitting(step.step().id()))

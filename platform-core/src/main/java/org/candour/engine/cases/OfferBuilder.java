@@ -78,12 +78,13 @@ record OfferBuilder(
       return;
     }
     if (step instanceof Step.Obligation obligation) {
-      offers.add(offer(Act.DO, standing, obligation.name(), plain(obligation)));
+      offers.add(offer(Act.DO, standing, obligation.taskName(), plain(obligation)));
     } else if (step instanceof Step.Endorsement endorsement) {
       if (endorsement.owner() instanceof Owner.OfBody) {
         offers.add(meeting(standing, endorsement.name()));
       }
-      offers.add(offer(Act.ENDORSE, standing, endorsement.name(), outcomes(endorsement, standing)));
+      offers.add(
+          offer(Act.ENDORSE, standing, endorsement.taskName(), outcomes(endorsement, standing)));
     } else {
       decision(standing, (Step.Decision) step, label(standing), offers);
     }
@@ -133,7 +134,7 @@ record OfferBuilder(
 
   /** The label of a decision that was sent back names the endorsement it must respond to. */
   private String label(StepStatus standing) {
-    String name = standing.step().name();
+    String name = standing.step().taskName();
     return standing.state() != State.RETURNED
         ? name
         : steps.stream()

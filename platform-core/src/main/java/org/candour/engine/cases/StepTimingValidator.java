@@ -65,8 +65,8 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
     }
   }
 
-  private static boolean passed(StepDeadline due, EventTime when) {
-    return due.state() != StepDeadline.State.MISSED
+  private boolean passed(StepDeadline due, EventTime when) {
+    return (standing.overtaken() || due.state() != StepDeadline.State.MISSED)
         && due.dueBefore().map(before -> !when.start().isBefore(before)).orElse(false);
   }
 

@@ -162,7 +162,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     return switch (step.state()) {
       case OPEN, MET, RETURNED, WITH_LADDER -> true;
       case WAITS -> step.due().stream().anyMatch(CaseParticipants::dated);
-      case NOT_ASKED -> false;
+      case NOT_ASKED -> step.overtaken();
     };
   }
 

@@ -89,7 +89,7 @@ public record PendingTask(
   private static PendingTask of(
       ReviewStatus review, StepStatus step, Owner owner, Optional<Instant> before) {
     return new PendingTask(
-        review.review(), review.version(), step.step().id(), step.step().name(), owner, before);
+        review.review(), review.version(), step.step().id(), step.step().taskName(), owner, before);
   }
 
   /** Returns whether this person holds the task's owning role today. */

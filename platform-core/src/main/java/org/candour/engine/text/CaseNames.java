@@ -39,6 +39,11 @@ record CaseNames(
     return findStep(review, step).map(Step::name).orElse(step);
   }
 
+  /** Returns the name of a step that has been completed. */
+  String completedStep(String review, String step) {
+    return findStep(review, step).map(Step::doneName).orElse(step);
+  }
+
   /** Returns the label of an option, outcome or answer. */
   String choice(String review, String step, String id) {
     return findStep(review, step).flatMap(s -> label(s, id)).orElse(id);

@@ -115,7 +115,7 @@ record DecisionEntryFormatter(CaseNames names) {
 
   private EntryText endorsed(EndorsementGiven endorsementGiven) {
     return EntryText.of(
-        names.step(endorsementGiven.review(), endorsementGiven.step())
+        names.completedStep(endorsementGiven.review(), endorsementGiven.step())
             + ": "
             + names.choice(
                 endorsementGiven.review(), endorsementGiven.step(), endorsementGiven.outcome()),

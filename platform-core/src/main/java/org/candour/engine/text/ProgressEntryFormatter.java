@@ -80,7 +80,8 @@ record ProgressEntryFormatter(CaseNames names) {
             place ->
                 says.add(
                     "The notice of entry " + place + " went by mail to everybody it goes to."));
-    return EntryText.of(names.step(stepDone.review(), stepDone.step()), stepDone.step(), says);
+    return EntryText.of(
+        names.completedStep(stepDone.review(), stepDone.step()), stepDone.step(), says);
   }
 
   private EntryText planned(SittingPlanned sittingPlanned) {

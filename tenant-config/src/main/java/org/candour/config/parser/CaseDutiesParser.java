@@ -24,7 +24,7 @@ public final class CaseDutiesParser {
 
   /** Returns the duties as a pathway; empty if there are none. */
   public Optional<ReviewType> read(YamlSection root) {
-    StepParser step = new StepParser(known, duties);
+    StepParser step = new StepParser(known, duties, StepLabelParser.ofCase(known));
     List<Step> all = List.copyOf(root.subsections(KEY, section -> duty(section, step)).values());
     return all.isEmpty() ? Optional.empty() : Optional.of(ReviewType.ofCase(all, step.mails()));
   }
@@ -46,6 +46,6 @@ public final class CaseDutiesParser {
                         section.id(),
                         "a duty of the case",
                         "a step of “" + review + "”"));
-    return step.duty(section);
+    return step.duty(section, Optional.empty());
   }
 }

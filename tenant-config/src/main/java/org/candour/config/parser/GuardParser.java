@@ -20,7 +20,7 @@ final class GuardParser {
     this.steps = steps;
   }
 
-  StepGuard guard(YamlSection section) {
+  StepGuard guard(YamlSection section, Optional<String> neededUntil) {
     return new StepGuard(
         new CriterionParser(known, steps).parseOptional(section, "when"),
         section.items("after").stream().flatMap(node -> after(node, section).stream()).toList(),
@@ -37,7 +37,8 @@ final class GuardParser {
             .toList(),
         section.items("only who answered").stream()
             .flatMap(node -> after(node, section).stream())
-            .toList());
+            .toList(),
+        neededUntil);
   }
 
   /** Parses a circumstance in which the step requires a reason. */

@@ -31,7 +31,7 @@ public final class ReviewParser {
   private ReviewType review(YamlSection section, StepSymbolTable steps) {
     CriterionParser criteria = new CriterionParser(known);
     Rule rule = known.rules().of(section);
-    StepParser step = new StepParser(known, steps);
+    StepParser step = new StepParser(known, steps, StepLabelParser.ofReview(known, section));
     return new ReviewType(
         section.id(),
         section.text("name"),

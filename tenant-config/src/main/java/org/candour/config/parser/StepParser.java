@@ -30,10 +30,12 @@ final class StepParser {
 
   private final FrameworkParseContext known;
   private final StepSymbolTable steps;
+  private final StepLabelParser labels;
   private final Map<String, Set<String>> blind = new LinkedHashMap<>();
   private final Map<String, StepMailSettings> mails = new LinkedHashMap<>();
 
-  StepParser(FrameworkParseContext known, StepSymbolTable steps) {
+  StepParser(FrameworkParseContext known, StepSymbolTable steps, StepLabelParser labels) {
+    this.labels = labels;
     this.known = known;
     this.steps = steps;
   }
@@ -57,10 +59,15 @@ final class StepParser {
     if (section.has("decision")) {
       return decision(section);
     }
-    return section.has("endorsement") ? endorsement(section) : duty(section);
+    return section.has("endorsement") ? endorsement(section) : duty(section, neededUntil(section));
   }
 
-  Step duty(YamlSection section) {
+  /** Parses the decision after which a duty is no longer needed. */
+  private Optional<String> neededUntil(YamlSection section) {
+    return section.optionalText("needed until").map(steps::checkDecision);
+  }
+
+  Step duty(YamlSection section, Optional<String> neededUntil) {
     checkIdentity(section);
     List<Option> answers = new FieldParser(known).options(section, "answers");
     boolean byReferral = section.flag("done by referral", false);
@@ -68,7 +75,8 @@ final class StepParser {
       section.reportError(Kind.NOT_TOGETHER, "done by referral", "answers");
     }
     notice(section);
-    Common common = common(section, answers.stream().map(Option::id).collect(Collectors.toSet()));
+    Common common =
+        common(section, answers.stream().map(Option::id).collect(Collectors.toSet()), neededUntil);
     return new Step.Obligation(
         section.id(),
         section.text("duty"),
@@ -81,7 +89,8 @@ final class StepParser {
         section.texts("tells").stream().map(new OwnerParser(known)::recipient).toList(),
         byReferral,
         involving(section, answers.stream().map(Option::id).collect(Collectors.toSet())),
-        needsManagerApproval(section, common.owner()));
+        needsManagerApproval(section, common.owner()),
+        labels.labels(section));
   }
 
   /** Parses the text of the notification email, which requires recipients under {@code tells}. */
@@ -119,7 +128,7 @@ final class StepParser {
   private Step decision(YamlSection section) {
     checkIdentity(section);
     Map<String, DecisionOption> options = section.entries("options", this::choice);
-    Common common = common(section, options.keySet());
+    Common common = common(section, options.keySet(), Optional.empty());
     if (options.isEmpty()) {
       section.reportError(Kind.MISSING, "options");
     }
@@ -135,7 +144,8 @@ final class StepParser {
         ladder(section),
         section.flag("recommends", false),
         section.optionalText("business").map(YamlNode.Text::text),
-        businessWhen(section));
+        businessWhen(section),
+        labels.labels(section));
   }
 
   /** Parses the condition under which the decision counts as its kind of business. */
@@ -184,7 +194,7 @@ final class StepParser {
     String decision = section.optionalText("on").map(YamlNode.Text::text).orElse("");
     Map<String, EndorsementOutcome> outcomes =
         section.subsections("outcomes", outcome -> outcome(outcome, decision));
-    Common common = common(section, outcomes.keySet());
+    Common common = common(section, outcomes.keySet(), Optional.empty());
     return new Step.Endorsement(
         section.id(),
         section.text("endorsement"),
@@ -199,7 +209,8 @@ final class StepParser {
             section.required("silence means").flatMap(section::text), known.defects()),
         section
             .optionalText("returns")
-            .map(text -> KeywordSet.TIMES.of(Optional.of(text), known.defects())));
+            .map(text -> KeywordSet.TIMES.of(Optional.of(text), known.defects())),
+        labels.labels(section));
   }
 
   private EndorsementOutcome outcome(YamlSection section, String decision) {
@@ -231,7 +242,7 @@ final class StepParser {
     section.optionalText("event");
   }
 
-  private Common common(YamlSection section, Set<String> options) {
+  private Common common(YamlSection section, Set<String> options, Optional<String> neededUntil) {
     Rule rule = known.rules().of(section);
     StepMailSettings stepMailSettings =
         new StepMailSettings(
@@ -242,7 +253,7 @@ final class StepParser {
     }
     return new Common(
         rule,
-        new GuardParser(known, steps).guard(section),
+        new GuardParser(known, steps).guard(section, neededUntil),
         new TimeLimitParser(known, steps).limits(section, rule),
         new OwnerParser(known).who(section),
         asks(section, rule, options));

@@ -1,6 +1,7 @@
 package org.candour.config.parser;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.candour.config.yaml.YamlNode;
@@ -13,6 +14,7 @@ final class StepSymbolTable {
   private final Map<String, String> events = new LinkedHashMap<>();
   private final Map<String, String> called = new LinkedHashMap<>();
   private final Map<String, Map<String, String>> outcomes = new LinkedHashMap<>();
+  private final Set<String> decisions = new LinkedHashSet<>();
   private final String referral;
   private final SymbolTable names;
 
@@ -40,6 +42,9 @@ final class StepSymbolTable {
   private void gather(String id, YamlNode step) {
     String name = text(step, "duty", text(step, "decision", text(step, "endorsement", id)));
     called.put(id, name);
+    if (step instanceof YamlNode.Keys keys && keys.at("decision").isPresent()) {
+      decisions.add(id);
+    }
     events.put(id, text(step, "event", "“" + name + "” was done"));
     Map<String, String> labels = new LinkedHashMap<>();
     for (String key : new String[] {"options", "outcomes", "answers"}) {
@@ -100,6 +105,14 @@ final class StepSymbolTable {
   String check(YamlNode.Text step) {
     if (!has(step.text())) {
       names.reportUnresolved("step", step, events.keySet());
+    }
+    return step.text();
+  }
+
+  /** Returns the id, reporting an error if it is not a decision of this pathway. */
+  String checkDecision(YamlNode.Text step) {
+    if (!decisions.contains(step.text())) {
+      names.reportUnresolved("decision", step, decisions);
     }
     return step.text();
   }

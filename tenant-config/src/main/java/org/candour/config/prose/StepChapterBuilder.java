@@ -11,6 +11,7 @@ import org.candour.domain.pathway.ReasonRequirement;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
@@ -55,6 +56,7 @@ final class StepChapterBuilder {
                     "Whoever has to do this", ladder, clauses.forKey("reminders")));
     new StepOutcomeDescriber(naming, type, step, clauses).addStatements();
     new QuestionDescriber(naming, step.asks(), StepOutcomeDescriber.of(step)).addTo(clauses, rule);
+    presentation();
     return new PolicyChapter(
         type.isOfCase() ? "case-" + step.id() : "review-" + type.id() + "-" + step.id(),
         (type.isOfCase() ? "Duty of the case: " : "Step: ") + step.name(),
@@ -119,6 +121,35 @@ final class StepChapterBuilder {
                           .toList())
                   + ".");
     }
+  }
+
+  /** Describes when the step is overtaken, and how the case page presents it. */
+  private void presentation() {
+    describe(
+        "needed until",
+        "When",
+        step.guard().neededUntil().map(this::stepName),
+        "It is no longer needed once this decision is made: ");
+    StepLabels labels = step.labels();
+    describe("task", "Shown as", labels.task(), "The task is called ");
+    describe("done", "Shown as", labels.done(), "Once completed, it is called ");
+    describe(
+        "stage",
+        "Shown as",
+        labels.stage().map(StepLabels.Stage::name),
+        "It belongs to the stage ");
+    describe(
+        "clock", "Shown as", labels.clock(), "Until it is completed, the case shows the clock ");
+    describe("milestone", "Shown as", labels.milestone(), "Its date is marked on the clock as ");
+  }
+
+  private void describe(String key, String topic, Optional<String> value, String introduction) {
+    value.ifPresent(
+        text ->
+            clauses
+                .forKey(key)
+                .addStatement(
+                    rule, topic, introduction + FrameworkDisplayNames.quoted(text) + "."));
   }
 
   private void reason(ReasonRequirement reasonRequirement) {

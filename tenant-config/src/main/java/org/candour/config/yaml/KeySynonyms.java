@@ -39,7 +39,7 @@ final class KeySynonyms {
     register("is", "tags", "tag", "type", "kind");
     register("extension", "extend", "extended by", "may be extended");
     register("rungs", "steps", "levels");
-    register("steps", "stages", "tasks", "duties");
+    register("steps", "tasks", "duties");
   }
 
   private KeySynonyms() {}

@@ -13,7 +13,7 @@ public record BlockedStepView(String name, String owner, List<ReasonView> reason
         .map(
             s ->
                 new BlockedStepView(
-                    s.step().name(), s.step().owner().name(), ReasonView.of(s.waitsFor())))
+                    s.step().taskName(), s.step().owner().name(), ReasonView.of(s.waitsFor())))
         .toList();
   }
 }

@@ -127,7 +127,7 @@ public record ReviewPanel(
         .map(
             s ->
                 new Finished(
-                    s.step().name(),
+                    s.step().doneName(),
                     s.outcomeLabel().orElse(""),
                     s.answering()
                         .silence()

@@ -48,7 +48,7 @@ public record Badge(Look look, String words) {
       case MISSED -> new Badge(Look.RISK, "Missed");
       case NOT_YET_RUNNING ->
           new Badge(Look.REST, due.reckoning().isPresent() ? "Waits" : "No date yet");
-      case NO_LONGER_ASKED -> new Badge(Look.REST, "No longer asked");
+      case NO_LONGER_ASKED -> new Badge(Look.REST, "No longer needed");
       case OPEN, OVERDUE ->
           due.dueBefore()
               .map(at -> running(due, at, now))

@@ -1,0 +1,29 @@
+package org.candour.domain.pathway;
+
+import java.util.Optional;
+
+/**
+ * How a step is presented. None of this affects validation.
+ *
+ * @param task the imperative name, such as "Request agency returns"
+ * @param done the past-tense name, such as "Agency returns requested"
+ * @param stage the stage of the review that it belongs to
+ * @param clock the caption of the statutory clock that runs until it is completed; steps with the
+ *     same caption share one clock
+ * @param milestone the short label that marks its deadline on the clock
+ */
+public record StepLabels(
+    Optional<String> task,
+    Optional<String> done,
+    Optional<Stage> stage,
+    Optional<String> clock,
+    Optional<String> milestone) {
+
+  /** The labels of a step whose framework gives it only a name. */
+  public static final StepLabels NONE =
+      new StepLabels(
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+  /** A stage of a review, with its position in the review's list of stages. */
+  public record Stage(String name, int position) {}
+}

@@ -1,0 +1,155 @@
+package org.candour.engine.progress;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.Months;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.StatutoryClock.Mark;
+
+/**
+ * Finds the statutory clock that is running in a review. A clock runs until all its steps are
+ * completed, and counts down to the longest of their time limits.
+ */
+record ClockSelector(ReviewStatus review, Instant now) {
+
+  /** Returns the first clock, in framework order, that has started and not stopped. */
+  Optional<StatutoryClock> running() {
+    List<Step> all = review.type().steps();
+    List<String> ids = all.stream().map(Step::id).toList();
+    int from = 0;
+    for (Map.Entry<String, List<Step>> clock : clocks().entrySet()) {
+      List<Step> steps = clock.getValue();
+      int until = Math.max(from, ids.indexOf(steps.get(steps.size() - 1).id()) + 1);
+      List<Step> covered = all.subList(from, until);
+      Optional<StepDeadline> deadline = deadline(steps);
+      if (deadline.isPresent()) {
+        return Optional.of(clock(clock.getKey(), deadline.get(), covered));
+      }
+      from = until;
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the steps of each clock, by its caption. */
+  private Map<String, List<Step>> clocks() {
+    ReviewType type = review.type();
+    Map<String, List<Step>> clocks = new LinkedHashMap<>();
+    for (Step step : type.steps()) {
+      step.labels()
+          .clock()
+          .ifPresent(caption -> clocks.computeIfAbsent(caption, c -> new ArrayList<>()).add(step));
+    }
+    return clocks.isEmpty() && !StageCalculator.declaresStages(type) ? inferredClocks() : clocks;
+  }
+
+  /**
+   * Infers the clocks of a framework that names neither stages nor clocks: one from the referral to
+   * the decision and its notices, and one of several months from the decision.
+   */
+  private Map<String, List<Step>> inferredClocks() {
+    ReviewType type = review.type();
+    List<Step.Decision> decisions = ReviewOutcome.mainDecisions(type);
+    List<Step> following =
+        type.steps().stream()
+            .filter(step -> decisions.stream().anyMatch(d -> type.from(d.id()).contains(step.id())))
+            .toList();
+    Map<String, List<Step>> clocks = new LinkedHashMap<>();
+    clocks.put("Outcome due", withLimit(following, ClockSelector::countsFromStart));
+    clocks.put("Review due", withLimit(following, ClockSelector::countsMonthsFromStep));
+    clocks.values().removeIf(List::isEmpty);
+    return clocks;
+  }
+
+  private static List<Step> withLimit(List<Step> steps, Predicate<TimeLimitShape> condition) {
+    return steps.stream()
+        .filter(step -> step.limits().stream().anyMatch(limit -> condition.test(limit.shape())))
+        .toList();
+  }
+
+  private static boolean countsFromStart(TimeLimitShape shape) {
+    return shape.hasDeadline()
+        && !(shape instanceof TimeLimitShape.Again)
+        && shape.anchors().stream()
+            .anyMatch(
+                a -> a instanceof DeadlineAnchor.Referral || a instanceof DeadlineAnchor.FactDate);
+  }
+
+  private static boolean countsMonthsFromStep(TimeLimitShape shape) {
+    return shape instanceof TimeLimitShape.Within within
+        && within.limit() instanceof Months months
+        && months.count() > 1
+        && within.anchor() instanceof DeadlineAnchor.StepMet;
+  }
+
+  /** Prefers a binding limit to a target. Empty if the clock has not started or has stopped. */
+  private Optional<StepDeadline> deadline(List<Step> steps) {
+    List<StepStatus> statuses = statuses(steps).toList();
+    return statuses.stream().allMatch(StepStatus::isDone)
+        ? Optional.empty()
+        : statuses.stream()
+            .flatMap(status -> status.due().stream())
+            .filter(due -> due.reckoning().isPresent() && due.dueBefore().isPresent())
+            .filter(due -> span(due) >= 0)
+            .max(
+                Comparator.comparing((StepDeadline due) -> !due.target())
+                    .thenComparingLong(ClockSelector::span));
+  }
+
+  private static long span(StepDeadline due) {
+    return ChronoUnit.DAYS.between(
+        due.reckoning().orElseThrow().anchor().day(), due.day().orElseThrow());
+  }
+
+  private Stream<StepStatus> statuses(List<Step> steps) {
+    return steps.stream().flatMap(step -> review.step(step.id()).stream());
+  }
+
+  private StatutoryClock clock(String caption, StepDeadline deadline, List<Step> covered) {
+    ClockScale scale =
+        ClockScale.of(deadline.reckoning().orElseThrow(), deadline.day().orElseThrow());
+    LocalDate today = LondonTime.dayOf(now);
+    return new StatutoryClock(
+        caption,
+        deadline,
+        scale.start(),
+        scale.due(),
+        scale.unit(),
+        scale.length(),
+        scale.position(today),
+        scale.elapsed(today),
+        !now.isBefore(deadline.dueBefore().orElseThrow()),
+        statuses(covered)
+            .flatMap(step -> mark(step, scale).stream())
+            .sorted(Comparator.comparing(Mark::day))
+            .toList());
+  }
+
+  private static Optional<Mark> mark(StepStatus step, ClockScale scale) {
+    Optional<String> label = step.step().labels().milestone();
+    if (label.isEmpty() || step.state() == StepStatus.State.NOT_ASKED) {
+      return Optional.empty();
+    }
+    return step.planned()
+        .map(EventTime::day)
+        .or(() -> step.due().stream().flatMap(due -> due.day().stream()).min(LocalDate::compareTo))
+        .filter(day -> !day.isBefore(scale.start()) && !day.isAfter(scale.due()))
+        .map(day -> new Mark(label.get(), step.step().id(), day, scale.offset(day), step.isDone()));
+  }
+}

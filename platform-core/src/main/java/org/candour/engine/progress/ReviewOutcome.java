@@ -1,0 +1,85 @@
+package org.candour.engine.progress;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+
+/**
+ * The decision on what follows a referral.
+ *
+ * @param option the id of the option chosen
+ * @param label the name of that option
+ * @param awaiting the endorsements of the decision that can be given now
+ */
+public record ReviewOutcome(
+    StepStatus decision, String option, String label, EventTime decided, List<Step> awaiting) {
+  public ReviewOutcome {
+    awaiting = List.copyOf(awaiting);
+  }
+
+  /**
+   * Returns the latest main decision made. If a screening decision has ruled all of them out, that
+   * is the outcome.
+   */
+  static Optional<ReviewOutcome> of(ReviewStatus review) {
+    List<StepStatus> main =
+        mainDecisions(review.type()).stream().flatMap(d -> review.step(d.id()).stream()).toList();
+    boolean ruledOut =
+        !main.isEmpty() && main.stream().allMatch(step -> step.state() == State.NOT_ASKED);
+    return (ruledOut ? review.steps() : main)
+        .stream()
+            .filter(step -> step.step() instanceof Step.Decision && step.state() == State.MET)
+            .reduce((earlier, later) -> later)
+            .flatMap(decision -> of(review, decision));
+  }
+
+  private static Optional<ReviewOutcome> of(ReviewStatus review, StepStatus decision) {
+    if (decision.outcome().isEmpty()
+        || decision.outcomeLabel().isEmpty()
+        || decision.met().isEmpty()) {
+      return Optional.empty();
+    }
+    List<Step> awaiting =
+        review.steps().stream()
+            .filter(step -> step.state() == State.OPEN)
+            .map(StepStatus::step)
+            .filter(
+                step -> step instanceof Step.Endorsement e && e.of().equals(decision.step().id()))
+            .toList();
+    return Optional.of(
+        new ReviewOutcome(
+            decision,
+            decision.outcome().get(),
+            decision.outcomeLabel().get(),
+            decision.met().get(),
+            awaiting));
+  }
+
+  /**
+   * Returns the decisions on what follows a referral: those whose options all say what they count
+   * as, or else the first decision that every case needs. A recommendation is not one.
+   */
+  static List<Step.Decision> mainDecisions(ReviewType type) {
+    List<Step.Decision> decisions =
+        type.steps().stream()
+            .filter(Step.Decision.class::isInstance)
+            .map(Step.Decision.class::cast)
+            .filter(decision -> !decision.recommends())
+            .toList();
+    List<Step.Decision> classified =
+        decisions.stream()
+            .filter(decision -> decision.options().stream().noneMatch(o -> o.concepts().isEmpty()))
+            .toList();
+    return classified.isEmpty()
+        ? decisions.stream()
+            .filter(decision -> decision.guard().onlyWhen().isEmpty())
+            .limit(1)
+            .toList()
+        : classified;
+  }
+}

@@ -1,0 +1,101 @@
+package org.candour.engine.progress;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+
+/**
+ * A summary of one review. It is derived only from the status given, so a status that was filtered
+ * for a reader reveals nothing more through it.
+ *
+ * @param stages the stages in order; empty if the framework names none and has no decision
+ * @param outcome the decision on what follows the referral, once it has been made
+ * @param clock the statutory clock that is running, if any
+ * @param tasks the steps that can be done now, most urgent first
+ */
+public record ReviewProgress(
+    List<ReviewStage> stages,
+    Optional<ReviewOutcome> outcome,
+    Optional<StatutoryClock> clock,
+    List<Task> tasks) {
+  public ReviewProgress {
+    stages = List.copyOf(stages);
+    tasks = List.copyOf(tasks);
+  }
+
+  /** Summarises a review as it is at {@code now}. */
+  public static ReviewProgress of(ReviewStatus review, Instant now) {
+    Optional<ReviewOutcome> outcome = ReviewOutcome.of(review);
+    List<ReviewStage> stages = new StageCalculator(review, outcome).stages();
+    return new ReviewProgress(
+        stages, outcome, new ClockSelector(review, now).running(), tasks(review, stages));
+  }
+
+  /** Returns the stage that the review has reached; empty if it has none or all are finished. */
+  public Optional<ReviewStage> currentStage() {
+    return stages.stream().filter(stage -> stage.state() == ReviewStage.State.CURRENT).findFirst();
+  }
+
+  /** Returns the most urgent step that can be done now, whoever owes it. */
+  public Optional<Task> nextTask() {
+    return tasks.stream().findFirst();
+  }
+
+  /**
+   * A step that can be done now.
+   *
+   * @param deadline its earliest outstanding deadline; empty if it has no due date
+   */
+  public record Task(StepStatus status, Optional<StepDeadline> deadline) {
+    public String name() {
+      return status.step().taskName();
+    }
+
+    public boolean isOverdue() {
+      return deadline.filter(due -> due.state() == StepDeadline.State.OVERDUE).isPresent();
+    }
+
+    private Instant dueBefore() {
+      return deadline.flatMap(StepDeadline::dueBefore).orElse(Instant.MAX);
+    }
+  }
+
+  /** Overdue tasks come first, then those of the earliest stage, then those due soonest. */
+  private static List<Task> tasks(ReviewStatus review, List<ReviewStage> stages) {
+    return review.steps().stream()
+        .filter(ReviewProgress::isActionable)
+        .map(step -> new Task(step, earliestDeadline(step)))
+        .sorted(
+            Comparator.comparing((Task task) -> !task.isOverdue())
+                .thenComparingInt(task -> stageIndex(task.status(), stages))
+                .thenComparing(Task::dueBefore))
+        .toList();
+  }
+
+  /** An endorser who has sent a decision back has nothing to do until it is made again. */
+  static boolean isActionable(StepStatus step) {
+    return step.state() == State.OPEN
+        || step.state() == State.WITH_LADDER
+        || (step.state() == State.RETURNED && !(step.step() instanceof Step.Endorsement));
+  }
+
+  private static Optional<StepDeadline> earliestDeadline(StepStatus step) {
+    return step.due().stream()
+        .filter(due -> due.isOpen() && due.dueBefore().isPresent())
+        .min(StepDeadline.SOONEST);
+  }
+
+  private static int stageIndex(StepStatus step, List<ReviewStage> stages) {
+    int index = 0;
+    while (index < stages.size() && !stages.get(index).contains(step.step().id())) {
+      index++;
+    }
+    return index;
+  }
+}

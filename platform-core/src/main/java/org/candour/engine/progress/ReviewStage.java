@@ -1,0 +1,29 @@
+package org.candour.engine.progress;
+
+import java.util.List;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * One stage of a review.
+ *
+ * @param steps its steps; empty for the referral, which is always the first stage
+ */
+public record ReviewStage(String name, State state, List<StepStatus> steps) {
+  public ReviewStage {
+    steps = List.copyOf(steps);
+  }
+
+  public boolean contains(String step) {
+    return steps.stream().anyMatch(status -> status.step().id().equals(step));
+  }
+
+  /** The state of a stage. At most one stage of a review is current. */
+  public enum State {
+    COMPLETED,
+    CURRENT,
+    /** Begun and unfinished, alongside the current stage. */
+    IN_PROGRESS,
+    NOT_STARTED,
+    NOT_NEEDED
+  }
+}

@@ -1,0 +1,152 @@
+package org.candour.engine.progress;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepLabels.Stage;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewStage.State;
+
+/** Groups a review's steps into stages and works out the state of each. */
+record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
+  private static final String REFERRAL = "Referral";
+  private static final Stage RETURNS = new Stage("Agency returns", 0);
+  private static final Stage DECISION = new Stage("Decision", 1);
+  private static final Stage REVIEW = new Stage("Review", 2);
+
+  /**
+   * A stage with the steps that the status includes.
+   *
+   * @param partial whether any of its steps is hidden, so that it is not known to be finished
+   */
+  private record Group(String name, List<StepStatus> steps, boolean partial) {
+    boolean isFinished() {
+      return !partial && steps.stream().allMatch(StepStatus::isDone);
+    }
+
+    boolean hasRecord() {
+      return steps.stream()
+          .anyMatch(
+              s -> s.state() == StepStatus.State.MET || s.overtaken() || !s.byAgency().isEmpty());
+    }
+
+    boolean isActionable() {
+      return steps.stream().anyMatch(ReviewProgress::isActionable);
+    }
+  }
+
+  static boolean declaresStages(ReviewType type) {
+    return type.steps().stream().anyMatch(step -> step.labels().stage().isPresent());
+  }
+
+  List<ReviewStage> stages() {
+    List<Group> groups = groups();
+    if (groups.isEmpty()) {
+      return List.of();
+    }
+    int current =
+        firstUnfinished(groups, Group::isActionable)
+            .or(() -> firstUnfinished(groups, group -> true))
+            .orElse(-1);
+    List<ReviewStage> stages = new ArrayList<>();
+    stages.add(new ReviewStage(REFERRAL, State.COMPLETED, List.of()));
+    for (int i = 0; i < groups.size(); i++) {
+      Group group = groups.get(i);
+      stages.add(
+          new ReviewStage(
+              group.name(), i == current ? State.CURRENT : state(group), group.steps()));
+    }
+    return stages;
+  }
+
+  private static State state(Group group) {
+    if (group.isFinished()) {
+      return group.hasRecord() ? State.COMPLETED : State.NOT_NEEDED;
+    }
+    return group.hasRecord() ? State.IN_PROGRESS : State.NOT_STARTED;
+  }
+
+  /** A task left over from before the decision does not hold the review in that earlier stage. */
+  private Optional<Integer> firstUnfinished(List<Group> groups, Predicate<Group> condition) {
+    int from =
+        IntStream.range(0, groups.size())
+            .filter(
+                i ->
+                    outcome.stream()
+                        .anyMatch(
+                            decided ->
+                                groups.get(i).steps().stream()
+                                    .anyMatch(
+                                        s -> s.step().id().equals(decided.decision().step().id()))))
+            .findFirst()
+            .orElse(0);
+    return IntStream.range(from, groups.size())
+        .filter(i -> !groups.get(i).isFinished() && condition.test(groups.get(i)))
+        .boxed()
+        .findFirst();
+  }
+
+  private List<Group> groups() {
+    ReviewType type = review.type();
+    boolean declared = declaresStages(type);
+    List<Step.Decision> decisions = declared ? List.of() : ReviewOutcome.mainDecisions(type);
+    Map<Stage, List<Step>> byStage = new TreeMap<>(Comparator.comparingInt(Stage::position));
+    for (Step step : type.steps()) {
+      (declared ? step.labels().stage() : inferredStage(step, decisions))
+          .ifPresent(stage -> byStage.computeIfAbsent(stage, s -> new ArrayList<>()).add(step));
+    }
+    List<Group> groups = new ArrayList<>();
+    byStage.forEach(
+        (stage, steps) -> {
+          List<StepStatus> known =
+              steps.stream().flatMap(s -> review.step(s.id()).stream()).toList();
+          groups.add(new Group(stage.name(), known, known.size() < steps.size()));
+        });
+    return groups;
+  }
+
+  /**
+   * Places a step of a framework that names no stages: agencies answer, a decision is made and
+   * endorsed, and whatever depends on the option chosen is the review.
+   */
+  private Optional<Stage> inferredStage(Step step, List<Step.Decision> decisions) {
+    if (decisions.isEmpty()) {
+      return Optional.empty();
+    }
+    Set<String> ids = Set.copyOf(decisions.stream().map(Step::id).toList());
+    if (ids.contains(step.id())
+        || (step instanceof Step.Endorsement endorsement && ids.contains(endorsement.of()))) {
+      return Optional.of(DECISION);
+    }
+    ReviewType type = review.type();
+    boolean dependsOnOption =
+        type.steps().stream()
+            .filter(
+                first ->
+                    first
+                        .guard()
+                        .prerequisites()
+                        .anyMatch(
+                            after -> ids.contains(after.step()) && !after.outcomes().isEmpty()))
+            .anyMatch(first -> type.from(first.id()).contains(step.id()));
+    if (dependsOnOption) {
+      return Optional.of(REVIEW);
+    }
+    boolean gathers =
+        type.steps().stream()
+            .filter(returns -> returns.owner() instanceof Owner.ByAgency)
+            .filter(returns -> ids.stream().noneMatch(id -> type.precedes(id, returns.id())))
+            .anyMatch(returns -> type.from(step.id()).contains(returns.id()));
+    return gathers ? Optional.of(RETURNS) : Optional.empty();
+  }
+}

@@ -1,0 +1,59 @@
+package org.candour.config.parser;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.pathway.StepLabels;
+
+/** Parses how the steps of one pathway are presented: their names, stages and clocks. */
+final class StepLabelParser {
+  private final FrameworkParseContext known;
+  private final List<String> stages;
+  private final boolean stagesListed;
+  private final boolean ofReview;
+
+  private StepLabelParser(FrameworkParseContext known, List<String> stages, boolean ofReview) {
+    this.known = known;
+    this.stages = new ArrayList<>(stages);
+    this.stagesListed = !stages.isEmpty();
+    this.ofReview = ofReview;
+  }
+
+  /** Creates a parser for a review's steps. Unless it lists its stages, the steps order them. */
+  static StepLabelParser ofReview(FrameworkParseContext known, YamlSection review) {
+    return new StepLabelParser(
+        known, review.texts("stages").stream().map(YamlNode.Text::text).toList(), true);
+  }
+
+  /** Creates a parser for the duties of the case, which have no stages or clocks. */
+  static StepLabelParser ofCase(FrameworkParseContext known) {
+    return new StepLabelParser(known, List.of(), false);
+  }
+
+  StepLabels labels(YamlSection step) {
+    return new StepLabels(
+        text(step, "task"),
+        text(step, "done"),
+        ofReview ? step.optionalText("stage").map(this::stage) : Optional.empty(),
+        ofReview ? text(step, "clock") : Optional.empty(),
+        ofReview ? text(step, "milestone") : Optional.empty());
+  }
+
+  private static Optional<String> text(YamlSection step, String key) {
+    return step.optionalText(key).map(YamlNode.Text::text).filter(text -> !text.isBlank());
+  }
+
+  private StepLabels.Stage stage(YamlNode.Text name) {
+    if (!stages.contains(name.text())) {
+      if (stagesListed) {
+        known.names().reportUnresolved("stage", name, new LinkedHashSet<>(stages));
+      } else {
+        stages.add(name.text());
+      }
+    }
+    return new StepLabels.Stage(name.text(), stages.indexOf(name.text()));
+  }
+}
