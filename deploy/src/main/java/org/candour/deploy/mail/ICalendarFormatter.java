@@ -44,13 +44,8 @@ record ICalendarFormatter(SmtpServerConfig server, RenderedMail mail, Invitation
             "DESCRIPTION:"
                 + escape(
                     (meeting.link().isEmpty() ? "" : "Join online: " + meeting.link() + " ")
-                        + "Held "
-                        + meeting.mode().words()
-                        + ". Agenda: "
-                        + page()
-                        + " Pack for reading: "
-                        + page()
-                        + "/packs"),
+                        + "Agenda and papers: "
+                        + page()),
             "LOCATION:" + escape(meeting.link()),
             "URL:" + page(),
             "STATUS:" + (meeting.calledOff() ? "CANCELLED" : "CONFIRMED"),

@@ -28,7 +28,8 @@ record MimeMessageBuilder(SmtpServerConfig server, RenderedMail mail) {
 
   MimeMessage build(Session session) throws MessagingException, UnsupportedEncodingException {
     // each attempt has a new invitation link, so it must not be treated as a duplicate
-    String link = mail.door().map(door -> "." + Integer.toHexString(door.hashCode())).orElse("");
+    String link =
+        mail.joinPath().map(path -> "." + Integer.toHexString(path.hashCode())).orElse("");
     String id = "<" + mail.id() + link + "@" + server.service().getHost() + ">";
     MimeMessage message =
         new MimeMessage(session) {

@@ -226,7 +226,7 @@ class VersionsAheadTest {
     for (Optional<RenderedMail> next = outgoing.next(office.p());
         next.isPresent();
         next = outgoing.next(office.p())) {
-      mails.put(next.get().person().value(), next.get().parts().toString());
+      mails.put(next.get().person().value(), next.get().items().toString());
       outgoing.markSent(next.get());
     }
     return mails;
@@ -250,7 +250,7 @@ class VersionsAheadTest {
     VersionView schools = done(office.sent(draft, FEBRUARY));
     Map<String, String> waits = mails(office);
     assertEquals(Set.of("ben", "cat"), waits.keySet());
-    assertTrue(waits.get("ben").contains("It waits for your approval"), waits::toString);
+    assertTrue(waits.get("ben").contains("needs your approval"), waits::toString);
     done(office.version(BEN, approval(schools)));
 
     office.approved(hospitals(office, schools.version()), MARCH);

@@ -215,7 +215,7 @@ class ConfidentialityIT {
     for (MimeMessage email : mailServer.getReceivedMessages()) {
       emails.append(email.getSubject()).append('\n').append(textOf(email));
     }
-    assertThat(emails).contains("This is yours now");
+    assertThat(emails).contains("Action needed");
     assertThat(cases.stream().flatMap(c -> c.disclosures().canariesIn(emails.toString()).stream()))
         .isSubsetOf(Canary.JOINING_LINK);
   }

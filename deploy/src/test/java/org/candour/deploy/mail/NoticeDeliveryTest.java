@@ -148,7 +148,7 @@ class NoticeDeliveryTest {
     return Arrays.stream(all)
         .filter(mail -> GreenMailUtil.getAddressList(recipients(mail)).contains(person + "@"))
         .map(GreenMailUtil::getWholeMessage)
-        .filter(text -> text.contains("You are told of this"))
+        .filter(text -> text.contains("For your information"))
         .reduce("", String::concat);
   }
 
@@ -202,9 +202,9 @@ class NoticeDeliveryTest {
       String council = to(all, "of-county-council");
       assertTrue(council.contains("Agency summaries asked for"), council);
       assertTrue(council.contains("/p/kent/cases/" + reference), council);
-      assertTrue(council.contains("Nobody reads replies"), council);
+      assertTrue(council.contains("Dear "), council);
       String police = to(all, "of-kent-police");
-      assertTrue(police.contains("ask the business unit"), police);
+      assertTrue(police.contains("You do not have access"), police);
       assertFalse(police.contains(reference), police);
       assertFalse((council + police).contains("Quill"));
     } finally {
@@ -249,7 +249,7 @@ class NoticeDeliveryTest {
 
     @Override
     public String data(InputStream data) throws IOException {
-      if (new String(data.readAllBytes(), UTF_8).contains("You are told of this")) {
+      if (new String(data.readAllBytes(), UTF_8).contains("For your information")) {
         taken.add(to);
       }
       return null;

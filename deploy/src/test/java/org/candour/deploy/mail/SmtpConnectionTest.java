@@ -1,5 +1,6 @@
 package org.candour.deploy.mail;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -33,10 +34,11 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.candour.application.mail.MailFailure;
+import org.candour.application.mail.MailItem;
+import org.candour.application.mail.MailKind;
+import org.candour.application.mail.MailSender;
 import org.candour.application.mail.RenderedMail;
 import org.candour.application.mail.RenderedMail.Invitation;
-import org.candour.application.mail.RenderedMail.Line;
-import org.candour.application.mail.RenderedMail.Part;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -77,17 +79,16 @@ class SmtpConnectionTest {
         "Siân O’Brien \"Ann\"\r\nBcc: all@example.org",
         to,
         "Northshire & Partners",
-        "This is yours now: case NS-2026-0001",
+        new MailSender("Grace Adeyemi", "Business Manager", "Telephone: 01632 960 001", "ring me"),
         List.of(
-            new Part(
-                "This is yours now",
-                "Ring us on 01234 567890.",
-                List.of(
-                    new Line(
-                        "Ask the <agencies>",
-                        "Case NS-2026-0001. Due by 15 January 2026.",
-                        List.of("cases", "NS-2026-0001"))))),
-        invitation);
+            MailItem.of(
+                MailKind.YOURS,
+                "Action needed (NS-2026-0001)",
+                "Ask the <agencies> by Thursday 15 January.",
+                MailItem.Link.to("Open the case", "cases", "NS-2026-0001"))),
+        List.of("Ring us on 01234 567890."),
+        invitation,
+        Optional.empty());
   }
 
   private static Invitation invitation(int number, boolean off) {
@@ -132,7 +133,7 @@ class SmtpConnectionTest {
   void says_the_same_as_text_and_as_html_with_a_link() throws Exception {
     MimeMessage mail = received(mail("ann@example.org", Optional.empty()));
     assertEquals("<01kexwjwmvj7kbtrws5kzrqfh0@candour.example.org>", mail.getMessageID());
-    assertEquals("This is yours now: case NS-2026-0001", mail.getSubject());
+    assertEquals("Action needed (NS-2026-0001)", mail.getSubject());
     assertEquals("auto-generated", mail.getHeader("Auto-Submitted", null));
     assertEquals(1, mail.getAllRecipients().length, "a name is no way to another recipient");
     MimeMultipart both = (MimeMultipart) mail.getContent();
@@ -140,9 +141,11 @@ class SmtpConnectionTest {
     String link = "https://candour.example.org/p/northshire/cases/NS-2026-0001";
     for (int i = 0; i < 2; i++) {
       String text = text(both.getBodyPart(i));
-      assertTrue(text.contains(link), text);
-      assertTrue(text.contains("Nobody reads replies to this mail."), text);
-      assertTrue(text.contains("Due by 15 January 2026"), text);
+      assertThat(text).contains(link).containsOnlyOnce("https://");
+      assertThat(text)
+          .containsSubsequence(
+              "Dear Si", "Grace Adeyemi", "Business Manager", "Northshire", "01632 960 001");
+      assertTrue(text.contains("by Thursday 15 January"), text);
       assertTrue(text.contains("Ring us on 01234 567890."), text);
     }
     assertTrue(text(both.getBodyPart(1)).contains("Ask the &lt;agencies&gt;"));

@@ -1,7 +1,6 @@
 package org.candour.deploy.stories;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.options.SelectOption;
@@ -52,14 +51,14 @@ class NewColleagueIT extends AbstractUserStory {
   }
 
   private String link(String... before) throws Exception {
-    ReceivedEmail letter = mailTo("jo-hartley", "You are invited to Dudley");
+    ReceivedEmail letter = mailTo("jo-hartley", "Set up your account with Dudley");
     long end = System.currentTimeMillis() + 60_000;
     while (before.length > 0 && letter.has(before)) { // skip the earlier email
       assertTrue(System.currentTimeMillis() < end, "no newer link");
       Thread.sleep(1000);
-      letter = mailTo("jo-hartley", "You are invited to Dudley");
+      letter = mailTo("jo-hartley", "Set up your account with Dudley");
     }
-    assertFalse(letter.has("Hartley"), letter.text());
+    assertTrue(letter.has("Dear Jo Hartley"), letter.text());
     return letter.link("/join/");
   }
 

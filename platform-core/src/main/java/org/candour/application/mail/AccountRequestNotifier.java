@@ -3,7 +3,6 @@ package org.candour.application.mail;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.mail.RenderedMail.Line;
 import org.candour.application.store.Ids;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
@@ -14,7 +13,7 @@ import org.candour.engine.validation.Authority;
 
 /**
  * Emails about accounts that need confirmation: to the business unit while one is waiting, and to
- * the invited address once it is confirmed. They contain no name and no address.
+ * the invited address once it is confirmed. They do not identify the account.
  */
 public record AccountRequestNotifier(MailEnqueuer telling) {
   private static final String WAITING = "account/waiting";
@@ -52,22 +51,24 @@ public record AccountRequestNotifier(MailEnqueuer telling) {
   }
 
   /** The text at the time of sending; empty if there is no longer anything to decide. */
-  Optional<Line> line(OutboxRow row) {
+  Optional<MailItem> render(OutboxRow row) {
     if (row.about().equals(CONFIRMED)) {
       return Optional.of(
-          new Line(
-              "Access to the partnership",
-              "The business unit has confirmed the account that used your invitation link. If that"
-                  + " was not you, tell the business unit at once.",
-              List.of("work")));
+          MailItem.of(
+              MailKind.YOURS,
+              "Your account is ready",
+              "We have confirmed the account that used your invitation link.",
+              MailItem.Link.to("Sign in", "work"),
+              "If you did not use the link, tell us straight away."));
     }
     return hasAccountToDecide(row.person())
         ? Optional.of(
-            new Line(
-                "Confirm or decline an account",
+            MailItem.of(
+                MailKind.YOURS,
+                "Action needed: Confirm or decline an account",
                 "An invitation link was used by an account that is not verified for the invited"
                     + " email address. The account has no access unless you confirm it.",
-                List.of("people")))
+                MailItem.Link.to("Check the account", "people")))
         : Optional.empty();
   }
 

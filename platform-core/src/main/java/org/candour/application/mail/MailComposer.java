@@ -1,86 +1,88 @@
 package org.candour.application.mail;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.candour.application.crypto.IssuedInvitationLink;
-import org.candour.application.mail.RenderedMail.Invitation;
-import org.candour.application.mail.RenderedMail.Line;
-import org.candour.application.mail.RenderedMail.Part;
 import org.candour.application.store.PersonRow;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 
 /** Renders one person's outbox rows as an email, and drops the rows that no longer apply. */
-record MailComposer(MailEnqueuer telling) {
-  /** The kinds that are rendered as a separate email. */
+record MailComposer(MailEnqueuer context) {
+  /** The kinds that have their own renderer and are never listed with others. */
   private static final Set<MailKind> STANDALONE_KINDS = Set.of(MailKind.MEETING, MailKind.INVITED);
 
   /** Renders the email. Empty if nothing still applies or the recipient has no address. */
   Optional<RenderedMail> write(List<OutboxRow> rows) {
     OutboxRow first = rows.get(0);
-    Optional<PersonRow> person =
-        telling.tx().appointments().people(telling.p()).stream()
-            .filter(personRow -> personRow.person().equals(first.person()))
-            .findFirst();
-    Optional<Framework> framework = telling.data().history().on(LondonTime.dayOf(telling.now()));
-    if (framework.isEmpty()) {
+    Optional<Framework> inForce = context.data().history().on(LondonTime.dayOf(context.now()));
+    if (inForce.isEmpty()) {
       return Optional.empty();
     }
+    Framework framework = inForce.get();
     if (MailKind.of(first.kind()) == MailKind.NOTICE && isExpired(first)) {
-      end(
-          rows,
-          OutboxRow.State.FAILED,
-          MailFailure.AWAY.code()); // fail it rather than drop it: the notice must still be given
+      // Fail it rather than drop it: the notice must still be given.
+      end(rows, OutboxRow.State.FAILED, MailFailure.AWAY.code());
       return Optional.empty();
     }
-    Optional<Invitation> invitation =
-        Optional.of(first)
-            .filter(row -> MailKind.of(row.kind()) == MailKind.MEETING && !isExpired(row))
-            .flatMap(new MeetingInvitationNotifier(telling)::render);
-    Optional<IssuedInvitationLink> link =
-        Optional.of(first)
-            .filter(row -> MailKind.of(row.kind()) == MailKind.INVITED && !isExpired(row))
-            .flatMap(new InvitationLinkIssuer(telling)::issueFor);
-    List<Part> parts =
-        invitation
-            .map(otherInvitation -> part(otherInvitation, framework.get()))
-            .or(() -> link.map(issuedInvitationLink -> part(issuedInvitationLink, framework.get())))
-            .orElseGet(() -> parts(rows, framework.get()));
-    if (parts.isEmpty()) {
+    MailSender sender = new MailSenderResolver(context, framework).resolve(rows);
+    Optional<RenderedMail.Invitation> meeting =
+        current(first, MailKind.MEETING).flatMap(new MeetingInvitationNotifier(context)::render);
+    Optional<IssuedInvitationLink> joinLink =
+        current(first, MailKind.INVITED).flatMap(new InvitationLinkIssuer(context)::issueFor);
+    List<MailItem> items =
+        meeting
+            .map(MeetingMailText::invitation)
+            .or(() -> joinLink.map(link -> accountSetup(link, framework, sender)))
+            .map(List::of)
+            .orElseGet(() -> items(rows, sender));
+    if (items.isEmpty()) {
       return Optional.empty();
     }
-    if (person.flatMap(PersonRow::address).isEmpty()) {
+    Optional<PersonRow> recipient =
+        context.tx().appointments().people(context.p()).stream()
+            .filter(person -> person.person().equals(first.person()))
+            .filter(person -> person.address().isPresent())
+            .findFirst();
+    if (recipient.isEmpty()) {
       end(rows, OutboxRow.State.FAILED, MailFailure.NO_ADDRESS.code());
-      return Optional.empty();
     }
-    return person.map(
+    return recipient.map(
         to ->
             new RenderedMail(
-                telling.p(),
+                context.p(),
                 first.mail(),
                 to.person(),
-                link.isPresent() ? "" : to.name(),
+                to.name(),
                 to.address().orElseThrow(),
-                framework.get().name(),
-                link.isPresent()
-                    ? "You are invited to " + framework.get().name()
-                    : subject(parts, invitation),
-                parts,
-                invitation,
-                link.map(IssuedInvitationLink::path)));
+                framework.name(),
+                sender,
+                items,
+                items.stream()
+                    .map(item -> item.kind().policyText(framework))
+                    .filter(text -> !text.isEmpty())
+                    .distinct()
+                    .toList(),
+                meeting,
+                joinLink.map(IssuedInvitationLink::path)));
   }
 
-  private void end(List<OutboxRow> rows, OutboxRow.State how, String why) {
-    telling
+  private Optional<OutboxRow> current(OutboxRow row, MailKind kind) {
+    return Optional.of(row).filter(it -> MailKind.of(it.kind()) == kind && !isExpired(it));
+  }
+
+  private void end(List<OutboxRow> rows, OutboxRow.State state, String reason) {
+    context
         .tx()
         .repository(OutboxRepository.class)
-        .end(telling.p(), rows.stream().map(OutboxRow::id).toList(), how, why, telling.now());
+        .end(context.p(), rows.stream().map(OutboxRow::id).toList(), state, reason, context.now());
   }
 
   /**
@@ -88,108 +90,49 @@ record MailComposer(MailEnqueuer telling) {
    * was configured.
    */
   private boolean isExpired(OutboxRow row) {
-    return row.putAt().plus(RetrySchedule.MAX_AGE).isBefore(telling.now());
-  }
-
-  /** Groups the lines by kind. A duplicated item appears once, under the last kind that has it. */
-  private List<Part> parts(List<OutboxRow> rows, Framework framework) {
-    MailLineRenderer renderer =
-        new MailLineRenderer(telling.p(), telling.tx(), telling.data(), telling.now());
-    Map<String, OutboxRow> each = new LinkedHashMap<>();
-    rows.forEach(row -> each.put(row.subject() + "/" + row.about(), row));
-    Map<MailKind, List<Line>> lines = new java.util.EnumMap<>(MailKind.class);
-    List<OutboxRow> dropped = new ArrayList<>();
-    for (OutboxRow row : rows) {
-      MailKind kind = MailKind.of(row.kind());
-      Optional<Line> line =
-          STANDALONE_KINDS.contains(kind) || isExpired(row) || !each.containsValue(row)
-              ? Optional.empty()
-              : renderer.of(row);
-      line.ifPresentOrElse(
-          otherLine -> lines.computeIfAbsent(kind, k -> new ArrayList<>()).add(otherLine),
-          () -> dropped.add(row));
-    }
-    end(dropped, OutboxRow.State.DROPPED, "");
-    return lines.entrySet().stream()
-        .map(
-            part ->
-                new Part(
-                    part.getKey().heading(), part.getKey().policyText(framework), part.getValue()))
-        .toList();
-  }
-
-  /** Renders an invitation that names the partnership but no person. */
-  private static List<Part> part(IssuedInvitationLink issuedInvitationLink, Framework framework) {
-    return List.of(
-        new Part(
-            "You are invited to " + framework.name(),
-            MailKind.INVITED.policyText(framework),
-            List.of(
-                new Line(
-                    "Come in",
-                    "Sign in there with your work account for this email address. The link works"
-                        + " once, until "
-                        + LondonTime.format(LondonTime.dayOf(issuedInvitationLink.until()))
-                        + ".",
-                    List.of()))));
-  }
-
-  private static List<Part> part(Invitation invitation, Framework framework) {
-    String when = invitation.startsAt().words();
-    String more =
-        invitation.calledOff()
-            ? "It was to be held on " + when + "."
-            : "On "
-                + when
-                + ", "
-                + invitation.mode().words()
-                + "."
-                + (invitation.link().isEmpty() ? "" : " Join online: " + invitation.link());
-    return List.of(
-        new Part(
-            invitation.calledOff()
-                ? "This meeting is called off"
-                : invitation.moved() ? "This meeting was moved" : "You are invited to a meeting",
-            MailKind.MEETING.policyText(framework),
-            Stream.of(
-                    new Line(
-                        invitation.what(),
-                        more,
-                        List.of("meetings", invitation.body(), invitation.uid())),
-                    new Line(
-                        "Pack for reading",
-                        "Everything for this meeting on one page, once it has been made.",
-                        List.of("meetings", invitation.body(), invitation.uid(), "packs")))
-                .limit(invitation.calledOff() ? 1 : 2)
-                .toList()));
-  }
-
-  private static String subject(List<Part> parts, Optional<Invitation> invitation) {
-    if (invitation.isPresent()) {
-      Invitation otherInvitation = invitation.get();
-      EventTime when = otherInvitation.startsAt();
-      return (otherInvitation.calledOff()
-              ? "Called off: "
-              : otherInvitation.moved() ? "Moved: " : "Invitation: ")
-          + otherInvitation.what()
-          + ", "
-          + when.words();
-    }
-    List<Line> all = parts.stream().flatMap(part -> part.lines().stream()).toList();
-    return all.size() == 1
-        ? parts.get(0).heading() + subject(all.get(0))
-        : all.size() + " things wait for you";
+    return row.putAt().plus(RetrySchedule.MAX_AGE).isBefore(context.now());
   }
 
   /**
-   * Returns the subject suffix: the case, or else the item. Policy emails need none, because the
-   * heading suffices.
+   * Returns each matter once, the soonest due first. A new request is worded as one even if a
+   * reminder of it is already waiting, because the recipient has not yet been asked.
    */
-  private static String subject(Line line) {
-    return switch (line.where().get(0)) {
-      case "cases" -> ": case " + line.where().get(1);
-      case "policy" -> "";
-      default -> ": " + line.what();
-    };
+  private List<MailItem> items(List<OutboxRow> rows, MailSender sender) {
+    MailItemRenderer renderer = new MailItemRenderer(context, sender);
+    Map<String, OutboxRow> byMatter = new HashMap<>();
+    for (OutboxRow row : rows) {
+      if (!isExpired(row) && !STANDALONE_KINDS.contains(MailKind.of(row.kind()))) {
+        byMatter.merge(
+            row.subject() + "/" + row.about(),
+            row,
+            (earlier, later) -> MailKind.of(earlier.kind()) == MailKind.YOURS ? earlier : later);
+      }
+    }
+    Map<String, MailItem> items = new LinkedHashMap<>();
+    List<OutboxRow> dropped = new ArrayList<>();
+    for (OutboxRow row : rows) {
+      Optional<MailItem> item =
+          byMatter.containsValue(row) ? renderer.render(row) : Optional.empty();
+      item.ifPresentOrElse(
+          it -> items.putIfAbsent(it.subject() + it.opening(), it), () -> dropped.add(row));
+    }
+    end(dropped, OutboxRow.State.DROPPED, "");
+    return items.values().stream()
+        .sorted(Comparator.comparing(item -> item.due().orElse(LocalDate.MAX)))
+        .toList();
+  }
+
+  private static MailItem accountSetup(
+      IssuedInvitationLink link, Framework framework, MailSender sender) {
+    return MailItem.of(
+        MailKind.INVITED,
+        "Set up your account with " + framework.name(),
+        "We have invited you to Candour, which "
+            + framework.name()
+            + " uses to request and share information securely for safeguarding reviews.",
+        MailItem.Link.to(
+            "Set up your account by " + MailDates.full(LondonTime.dayOf(link.until()))),
+        "Sign in with the work account for this email address. The link works once.",
+        "If you are not the right person, please " + sender.contactPhrase() + ".");
   }
 }

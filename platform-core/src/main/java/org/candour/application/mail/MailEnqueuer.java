@@ -17,7 +17,7 @@ import org.candour.domain.time.LondonTime;
 
 /**
  * Enqueues emails in the same transaction as the entry they report (transactional outbox). Only ids
- * are stored; {@link MailLineRenderer} renders the text at send time.
+ * are stored; {@link MailItemRenderer} renders the text at send time.
  */
 public record MailEnqueuer(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
   /** How long a person must have had no new notifications before their batch is sent. */

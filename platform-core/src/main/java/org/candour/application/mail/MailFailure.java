@@ -5,25 +5,24 @@ import java.util.Locale;
 /** The reason an email was not delivered, with a message for the business unit. */
 public enum MailFailure {
   /** The recipient's address was removed after the email was queued. */
-  NO_ADDRESS(true, "No work email address is known.", "Add it on the page of the person."),
+  NO_ADDRESS(true, "This person has no work email address.", "Add one to their details."),
   /** The mail server permanently rejected the address or the message. */
   REFUSED(
       true,
-      "The mail server did not take it: the address may be wrong, or no longer be there.",
-      "Check the address on the page of the person, then send it again."),
+      "The mail server rejected it. The address may be wrong or no longer in use.",
+      "Check their address, then send it again."),
   /** The database was restored from a backup taken while the email was queued. */
   RESTORED(
       true,
-      "It was waiting when the backup was made that this service was restored from, so it may have"
-          + " gone out since.",
-      "If it did not, send it again."),
+      "The service was restored from a backup taken while this email was queued, so it may already have been sent.",
+      "If it did not arrive, send it again."),
   /** The mail server reported a temporary failure. */
-  NOT_NOW(false, "The mail server would not take it yet.", "We try again."),
+  NOT_NOW(false, "The mail server reported a temporary problem.", "We will try again."),
   /** The mail server did not respond, or authentication failed. */
   AWAY(
       false,
       "The mail server could not be reached.",
-      "We try again. If it lasts, tell whoever runs this service.");
+      "We will try again. If this continues, contact your IT support.");
 
   private final boolean last;
   private final String says;

@@ -80,8 +80,8 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(
-                  Reason.authority("Only the business unit sends a mail again.")
-                      .withRemedy("Ask somebody of the business unit."))));
+                  Reason.authority("Only the business unit can resend an email.")
+                      .withRemedy("Ask the business unit to resend it."))));
     }
     if (!change
         .tx()
@@ -90,8 +90,8 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(
-                  Reason.integrity("mail", "This mail does not wait to be sent again.")
-                      .withRemedy("Look at the list: it may be on its way already."))));
+                  Reason.integrity("mail", "This email cannot be resent.")
+                      .withRemedy("Check the list. It may already have been resent."))));
     }
   }
 }

@@ -91,10 +91,10 @@ record MailViewBuilder(RequestContext request) {
     MailKind kind = MailKind.of(row.kind());
     if (kind == MailKind.MEETING) {
       String body = row.about().substring(0, row.about().lastIndexOf('/'));
-      return new About("A meeting: " + request.bodyName(body), Optional.empty());
+      return new About("Meeting invitation: " + request.bodyName(body), Optional.empty());
     }
     return new About(
-        kind.heading(),
+        kind.label(),
         request
             .tx()
             .cases()

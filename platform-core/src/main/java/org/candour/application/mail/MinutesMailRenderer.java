@@ -1,12 +1,13 @@
 package org.candour.application.mail;
 
-import java.util.List;
 import java.util.Optional;
-import org.candour.application.mail.RenderedMail.Line;
+import org.candour.application.store.Ids;
 import org.candour.application.store.MeetingRow;
 import org.candour.application.store.minutes.DraftMinutesRepository;
 import org.candour.domain.body.Body;
+import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.MinutesStatus;
 
 /** Renders the notification that minutes await a user's confirmation. */
 public record MinutesMailRenderer(MailEnqueuer telling) {
@@ -22,7 +23,7 @@ public record MinutesMailRenderer(MailEnqueuer telling) {
   }
 
   /** Returns empty if the minutes no longer await the recipient. */
-  Optional<Line> line(OutboxRow row) {
+  Optional<MailItem> render(OutboxRow row) {
     return telling
         .tx()
         .repository(DraftMinutesRepository.class)
@@ -31,7 +32,7 @@ public record MinutesMailRenderer(MailEnqueuer telling) {
         .filter(
             meetingRow -> outboxKey(meetingRow.body(), meetingRow.meeting()).equals(row.about()))
         .findFirst()
-        .map(this::line);
+        .map(this::item);
   }
 
   private String name(String body) {
@@ -44,10 +45,34 @@ public record MinutesMailRenderer(MailEnqueuer telling) {
         .orElse(body);
   }
 
-  private Line line(MeetingRow meeting) {
-    return new Line(
-        "Minutes of the " + name(meeting.body()),
-        "Meeting on " + meeting.starts().words() + ". Read them, and confirm or change them.",
-        List.of("meetings", meeting.body(), meeting.meeting(), "minutes"));
+  private MailItem item(MeetingRow meeting) {
+    String body = meeting.body();
+    boolean returned =
+        MinutesStatus.in(
+                meeting.meeting(),
+                telling.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries())
+            .waiting()
+            .isEmpty();
+    return MailItem.of(
+        MailKind.YOURS,
+        "Action needed: "
+            + (returned ? "Revise" : "Confirm")
+            + " the minutes of the "
+            + name(body)
+            + ", "
+            + MailDates.brief(meeting.starts().day()),
+        "The minutes of the meeting on "
+            + MailDates.full(meeting.starts().day())
+            + (returned
+                ? " have been returned to you for changes."
+                : " are ready for you to confirm."),
+        MailItem.Link.to(
+            returned
+                ? "Read the comments and revise the minutes"
+                : "Read the minutes, then confirm them or ask for changes",
+            "meetings",
+            body,
+            meeting.meeting(),
+            "minutes"));
   }
 }

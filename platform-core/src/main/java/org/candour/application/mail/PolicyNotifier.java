@@ -2,10 +2,8 @@ package org.candour.application.mail;
 
 import java.time.LocalDate;
 import java.util.Collection;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.candour.application.mail.RenderedMail.Line;
 import org.candour.application.store.Ids;
 import org.candour.application.store.policy.DraftRepository;
 import org.candour.application.store.policy.DraftRow.State;
@@ -40,41 +38,50 @@ public record PolicyNotifier(MailEnqueuer telling) {
         occurrence);
   }
 
-  /** Renders the line. Empty if the version is no longer pending or has already taken effect. */
-  Optional<Line> line(String about) {
+  /** Words the email. Empty if the version is no longer pending or has already taken effect. */
+  Optional<MailItem> render(String about) {
     String[] parts = about.split("/", 2);
     int version = Integer.parseInt(parts[1]);
+    MailItem.Link changes = MailItem.Link.to("Review the changes", "policy", "proposals", parts[1]);
     return switch (News.valueOf(parts[0].toUpperCase(Locale.ROOT))) {
       case APPROVE ->
           awaitsApproval(version)
-              ? Optional.of(line(version, "It waits for your approval."))
+              ? Optional.of(
+                  MailItem.of(
+                      MailKind.POLICY,
+                      "Action needed: Approve version " + version + " of the policy",
+                      "Version "
+                          + version
+                          + " of the policy needs your approval. Please approve it, or return it for changes.",
+                      changes))
               : Optional.empty();
       case RETURNED ->
           hasDraftIn(State.OPEN)
               ? Optional.of(
-                  new Line(
-                      "Your change of the policy",
-                      "It was returned to be changed.",
-                      List.of("policy", "draft")))
+                  MailItem.of(
+                      MailKind.POLICY,
+                      "Action needed: Revise your policy draft",
+                      "Your policy draft has been returned for changes.",
+                      MailItem.Link.to("Read the comments and revise it", "policy", "draft")))
               : Optional.empty();
       case KEEPS ->
           futureVersion(version)
               .map(
                   framework ->
-                      line(
-                          version,
-                          "It takes effect on "
+                      MailItem.of(
+                          MailKind.POLICY,
+                          "Action needed before "
+                              + MailDates.brief(framework.inForceFrom())
+                              + ": Check version "
+                              + version
+                              + " of the policy",
+                          "Version "
+                              + version
+                              + " takes effect on "
                               + LondonTime.format(framework.inForceFrom())
-                              + ". A version from which it was made was withdrawn, and it has those"
-                              + " changes too."));
+                              + ". It includes changes from an earlier version that has been withdrawn. Please check that you still want them.",
+                          changes));
     };
-  }
-
-  private static Line line(int version, String more) {
-    return new Line(
-        "Version " + version + " of the policy",
-        more,
-        List.of("policy", "proposals", Integer.toString(version)));
   }
 
   private boolean awaitsApproval(int version) {

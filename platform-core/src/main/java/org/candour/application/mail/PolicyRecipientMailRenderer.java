@@ -1,142 +1,209 @@
 package org.candour.application.mail;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.mail.RenderedMail.Line;
 import org.candour.application.request.PartnershipData;
-import org.candour.application.store.CaseRow;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
-import org.candour.engine.assessment.Assessment;
+import org.candour.engine.actions.ActionOwners;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.validation.Authority;
 
 /**
- * Renders notices and overdue alerts for the recipients named by the policy, who may not be
- * involved in the case. A recipient without access is told whom to ask.
+ * Words notices and overdue alerts for the recipients named by the policy, who may not be involved
+ * in the case. A recipient without access is not given its reference, and is told whom to ask.
  */
-record PolicyRecipientMailRenderer(Instant now) {
-
-  Optional<Line> line(OutboxRow row, CaseRow caseRow, PartnershipData.Loaded loaded) {
-    PersonId person = row.person();
-    if (Engine.access(loaded.caseFile()).excluded().containsKey(person)) {
+record PolicyRecipientMailRenderer(
+    Instant now,
+    MailSender sender,
+    OutboxRow row,
+    String reference,
+    PartnershipData.Loaded loaded) {
+  Optional<MailItem> render() {
+    if (Engine.access(loaded.caseFile()).excluded().containsKey(row.person())) {
       return Optional.empty();
     }
-    Optional<Line> line =
+    Optional<MailItem> item =
         MailKind.of(row.kind()) == MailKind.NOTICE
-            ? notice(row, caseRow, loaded)
-            : ActionNotifier.isAction(row.about())
-                ? action(row.about(), caseRow, loaded)
-                : overdue(row, caseRow, loaded.assessment());
-    if (!Engine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open()) {
-      return line.map(PolicyRecipientMailRenderer::withoutAccess);
-    }
-    return Engine.outstandingDeclarations(loaded.caseFile(), loaded.assessment(), person).isEmpty()
-        ? line
-        : line.map(
-            whole ->
-                new Line(
-                    whole.what(),
-                    inCase(caseRow) + " Make your declarations first.",
-                    casePath(caseRow)));
+            ? notice()
+            : ActionNotifier.isAction(row.about()) ? overdueAction() : overdueTask();
+    return hasAccess() && mustDeclare() ? item.map(MailItem::withDeclarationFirst) : item;
   }
 
-  private static Line withoutAccess(Line line) {
-    return new Line(
-        line.what(),
-        "The case does not open for you. To know more, ask the business unit.",
-        List.of("work"));
+  private boolean hasAccess() {
+    return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), row.person()).open();
   }
 
-  /** Renders a notice only while the step is outstanding and the person is still a recipient. */
-  private static Optional<Line> notice(
-      OutboxRow row, CaseRow caseRow, PartnershipData.Loaded loaded) {
-    ReviewStepKey of = NoticeQueries.step(row);
+  private boolean mustDeclare() {
+    return !Engine.outstandingDeclarations(loaded.caseFile(), loaded.assessment(), row.person())
+        .isEmpty();
+  }
+
+  private MailItem item(String subject, String opening, MailItem.Link link, String... closing) {
+    MailKind kind = MailKind.of(row.kind());
+    return hasAccess()
+        ? MailItem.of(kind, subject + " (" + reference + ")", opening, link, closing)
+        : MailItem.of(
+            kind,
+            subject,
+            opening,
+            MailItem.Link.home(),
+            "You do not have access to this case. To find out more, "
+                + sender.contactPhrase()
+                + ".");
+  }
+
+  private MailItem.Link caseLink(String text) {
+    return MailItem.Link.to(text, "cases", reference);
+  }
+
+  /** Words a notice only while the step is outstanding and the person is still a recipient. */
+  private Optional<MailItem> notice() {
+    ReviewStepKey key = NoticeQueries.step(row);
     return loaded
         .assessment()
-        .review(of.review())
+        .review(key.review())
         .flatMap(
             review ->
                 review
-                    .step(of.step())
-                    .filter(step -> !step.isDone())
-                    .filter(step -> isFor(row.person(), review, step, loaded))
-                    .map(step -> NoticeQueries.topic(review, step.step())))
-        .map(says -> new Line(says, inCase(caseRow), casePath(caseRow)));
+                    .step(key.step())
+                    .filter(step -> !step.isDone() && isRecipient(review, step))
+                    .map(step -> notice(review, step.step())));
   }
 
-  private static boolean isFor(
-      PersonId person, ReviewStatus review, StepStatus step, PartnershipData.Loaded loaded) {
+  private boolean isRecipient(ReviewStatus review, StepStatus step) {
     return step.step() instanceof Step.Obligation duty
         && duty.tells().stream()
             .anyMatch(
                 who ->
                     Engine.recipients(loaded.caseFile(), loaded.assessment(), review, who)
-                        .contains(person));
+                        .contains(row.person()));
   }
 
-  private Optional<Line> overdue(OutboxRow row, CaseRow caseRow, Assessment whole) {
-    return PendingTask.in(whole).stream()
-        .filter(asked -> asked.code().equals(row.about()))
+  private MailItem notice(ReviewStatus review, Step step) {
+    String topic = NoticeQueries.topic(review, step);
+    return announcedDecision(review, step)
+        .filter(decision -> hasAccess())
+        .map(decision -> decisionNotice(review, decision))
+        .orElseGet(
+            () ->
+                item(
+                    "For your information: " + topic.replaceFirst("\\.$", ""),
+                    Sentence.withFullStop(topic),
+                    caseLink("Open the case")));
+  }
+
+  /** Returns the decision that a notice to the agencies involved directly follows. */
+  private static Optional<StepStatus> announcedDecision(ReviewStatus review, Step notice) {
+    boolean toAgencies =
+        notice instanceof Step.Obligation duty
+            && duty.tells().stream().anyMatch(Owner.ByAgency.class::isInstance);
+    return notice.guard().after().stream()
+        .flatMap(after -> review.step(after.step()).stream())
         .filter(
-            asked -> asked.lastDay().filter(day -> day.isBefore(LondonTime.dayOf(now))).isPresent())
-        .findFirst()
-        .map(
-            asked ->
-                new Line(
-                    asked.name(),
-                    inCase(caseRow)
-                        + " "
-                        + asked
-                            .lastDay()
-                            .map(day -> "It was due by " + LondonTime.format(day))
-                            .orElse("")
-                        + " from "
-                        + asked.owner().said()
-                        + ".",
-                    casePath(caseRow)));
+            step -> toAgencies && step.step() instanceof Step.Decision && step.met().isPresent())
+        .findFirst();
   }
 
-  /** Renders an overdue action by number and owner only, without its text. */
-  private Optional<Line> action(String about, CaseRow caseRow, PartnershipData.Loaded loaded) {
-    String number = ActionNotifier.number(about);
+  private MailItem decisionNotice(ReviewStatus review, StepStatus decision) {
+    CaseFile caseFile = loaded.caseFile();
+    Authority authority = Authority.at(now, caseFile.frameworks(), caseFile.appointments());
+    ActionOwners owners = ActionOwners.of(caseFile, authority);
+    List<LocalDate> actionsDue =
+        loaded.assessment().plan().actions().stream()
+            .filter(
+                action ->
+                    action.state().isOpen() && owners.isAssignedTo(row.person(), action, true))
+            .map(ActionStatus::by)
+            .sorted()
+            .toList();
+    boolean hasTasks =
+        PendingTask.in(loaded.assessment()).stream()
+            .anyMatch(task -> task.isFor(row.person(), caseFile, authority, loaded.assessment()));
+    return item(
+        review.type().name() + " decision",
+        "Thank you for contributing to this review. "
+            + Sentence.capitalise(decision.step().owner().said())
+            + " reached a decision on "
+            + MailDates.full(decision.met().orElseThrow().day())
+            + ".",
+        caseLink(actionsDue.isEmpty() ? "Read the decision" : "Read the decision and your actions"),
+        nextSteps(actionsDue, hasTasks));
+  }
+
+  private static String nextSteps(List<LocalDate> actionsDue, boolean hasTasks) {
+    if (actionsDue.isEmpty()) {
+      return hasTasks
+          ? "You still have a task to complete in this case."
+          : "You do not need to do anything further.";
+    }
+    return (actionsDue.size() == 1
+            ? "Your agency has 1 action, due on "
+            : "Your agency has " + actionsDue.size() + " actions. The first is due on ")
+        + MailDates.brief(actionsDue.get(0))
+        + ".";
+  }
+
+  private Optional<MailItem> overdueTask() {
+    return PendingTask.in(loaded.assessment()).stream()
+        .filter(task -> task.code().equals(row.about()))
+        .findFirst()
+        .flatMap(
+            task ->
+                task.lastDay()
+                    .filter(day -> day.isBefore(LondonTime.dayOf(now)))
+                    .map(
+                        day ->
+                            overdue(
+                                task.name(), task.owner().said(), day, caseLink("Open the case"))));
+  }
+
+  /** Words an overdue action by number and owner only, without its text. */
+  private Optional<MailItem> overdueAction() {
+    String number = ActionNotifier.number(row.about());
     return loaded
         .assessment()
         .plan()
-        .action(ActionNotifier.action(about))
+        .action(ActionNotifier.action(row.about()))
         .filter(action -> action.isOverdue(LondonTime.dayOf(now)))
         .map(
             action ->
-                new Line(
-                    "Action " + number + " after a review",
-                    inCase(caseRow)
-                        + " It was due by "
-                        + LondonTime.format(action.by())
-                        + " from "
-                        + agency(action.agency(), loaded)
-                        + ".",
-                    List.of("cases", caseRow.reference(), "actions", number)));
+                overdue(
+                    "Action " + number,
+                    agencyName(action.agency()),
+                    action.by(),
+                    MailItem.Link.to("Open the action", "cases", reference, "actions", number)));
   }
 
-  private String agency(String id, PartnershipData.Loaded loaded) {
+  private MailItem overdue(String name, String owner, LocalDate due, MailItem.Link link) {
+    return item(
+        "Overdue from " + owner + " since " + MailDates.brief(due) + ": " + name,
+        "“"
+            + name
+            + "” was due from "
+            + owner
+            + " by "
+            + MailDates.full(due)
+            + " and is still outstanding. Please follow it up with them.",
+        link);
+  }
+
+  private String agencyName(String id) {
     return loaded
         .caseFile()
         .frameworks()
         .on(LondonTime.dayOf(now))
         .map(framework -> framework.register().agencyName(id))
         .orElse(id);
-  }
-
-  private static String inCase(CaseRow caseRow) {
-    return "Case " + caseRow.reference() + ".";
-  }
-
-  private static List<String> casePath(CaseRow caseRow) {
-    return List.of("cases", caseRow.reference());
   }
 }

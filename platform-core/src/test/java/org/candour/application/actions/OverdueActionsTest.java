@@ -45,13 +45,9 @@ class OverdueActionsTest {
     Optional<RenderedMail> next = outgoing.next(db.here());
     while (next.isPresent()) {
       RenderedMail mail = next.get();
-      mail.parts()
-          .forEach(
-              part ->
-                  part.lines().stream()
-                      .filter(line -> line.what().startsWith("Action"))
-                      .map(line -> mail.person() + ": " + part.heading() + ". " + line.more())
-                      .forEach(all::add));
+      mail.items().stream()
+          .filter(item -> item.link().path().contains("actions"))
+          .forEach(item -> all.add(mail.person() + ": " + item.subject()));
       outgoing.markSent(mail);
       next = outgoing.next(db.here());
     }
@@ -93,11 +89,11 @@ class OverdueActionsTest {
     done(casework.cases().execute(panel.who("manager"), reference, actions, CommandOptions.now()));
 
     notifications(db, policies, TUESDAY);
-    String due = "Case " + reference + ". It was due by 20 January 2026";
+    String inCase = " (" + reference + ")";
     assertEquals(
         List.of(
-            "nurse: Others have not done this. " + due + " from Northshire Schools.",
-            "teacher: This is overdue. " + due + "."),
+            "nurse: Overdue from Northshire Schools since 20 January: Action 1" + inCase,
+            "teacher: Overdue since 20 January: Complete action 1" + inCase),
         notifications(db, policies, TUESDAY.plusDays(1)));
     assertEquals(List.of(), notifications(db, policies, TUESDAY.plusDays(2)));
   }

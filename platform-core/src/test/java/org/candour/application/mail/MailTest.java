@@ -1,5 +1,6 @@
 package org.candour.application.mail;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -43,6 +44,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("By mail")
 class MailTest {
   private static final Instant NOW = TestStore.NOW;
+  private static final String REQUEST =
+      "officer: Action needed by 27 January: Rapid review information request (case)";
 
   /** Sets up the panel and gives these people an email address. */
   private static PanelFixture withEmailAddresses(TestStore db, String... people) {
@@ -98,24 +101,11 @@ class MailTest {
     return NOW.plus(Duration.ofMinutes(past));
   }
 
-  /** Summarises each email as one line with its recipient and content. */
+  /** Returns the recipient and subject of each matter in the emails. */
   private static List<String> lines(List<RenderedMail> mails) {
     return mails.stream()
-        .flatMap(
-            mail ->
-                mail.parts().stream()
-                    .flatMap(
-                        part ->
-                            part.lines().stream()
-                                .map(
-                                    line ->
-                                        mail.person()
-                                            + ": "
-                                            + part.heading()
-                                            + ": "
-                                            + line.what()
-                                            + ". "
-                                            + line.more())))
+        .flatMap(mail -> mail.items().stream().map(item -> mail.person() + ": " + item.subject()))
+        .map(line -> line.replaceFirst(" \\([A-Z0-9-]+\\)$", " (case)"))
         .sorted()
         .toList();
   }
@@ -128,13 +118,11 @@ class MailTest {
     List<RenderedMail> mails = sent(panel, minutes(3));
     assertEquals(
         List.of(
-            "director: This is yours now: Method of the review. Case " + reference + ".",
-            "director: This is yours now: Notify the national panel. Case " + reference + ".",
-            "manager: This is yours now: Ask the agencies. Case "
-                + reference
-                + ". Due by 15 January 2026."),
+            "director: Action needed: Method of the review (case)",
+            "director: Action needed: Notify the national panel (case)",
+            "manager: Action needed by 15 January: Ask the agencies (case)"),
         lines(mails));
-    assertFalse(mails.toString().contains("Alex"));
+    assertThat(mails.toString()).contains(reference).doesNotContain("Alex");
     assertEquals(List.of(), sent(panel, minutes(30)), "once");
   }
 
@@ -145,7 +133,9 @@ class MailTest {
     referred(panel, minutes(1));
     List<RenderedMail> mails = sent(panel, minutes(4));
     assertEquals(1, mails.size());
-    assertEquals("2 things wait for you", mails.get(0).subject());
+    assertThat(mails.get(0).subject()).isEqualTo("Action needed by 15 January: you have 2 tasks");
+    assertThat(mails.get(0).bullets()).hasSize(2).doesNotHaveDuplicates();
+    assertThat(mails.get(0).link().path()).containsExactly("work");
   }
 
   @Test
@@ -181,12 +171,7 @@ class MailTest {
             "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
     panel.onCase(
         "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
-    assertEquals(
-        List.of(
-            "officer: This is yours now: Return what you hold. Case "
-                + reference
-                + ". Due by 27 January 2026."),
-        lines(sent(panel, minutes(3))));
+    assertEquals(List.of(REQUEST), lines(sent(panel, minutes(3))));
   }
 
   @Test
@@ -210,9 +195,28 @@ class MailTest {
             Map.of("police", new PersonId("officer")),
             Optional.of("Alex fell."),
             Map.of()));
-    String line = ": Return what you hold. Case " + reference + ". Due by 27 January 2026.";
+    db.run(
+        tx ->
+            tx.appointments()
+                .upsertPerson(
+                    db.here(),
+                    new PersonRow(
+                        new PersonId("manager"),
+                        "Grace Adeyemi",
+                        Optional.empty(),
+                        Optional.of("01632 960 001"),
+                        Optional.empty())));
     List<RenderedMail> asked = sent(panel, minutes(3));
-    assertEquals(List.of("officer: This is yours now" + line), lines(asked));
+    assertEquals(List.of(REQUEST), lines(asked));
+    RenderedMail request = asked.get(0);
+    assertThat(request.opening().get(0))
+        .endsWith("secure your records now and send your return by Tuesday 27 January.");
+    assertThat(request.link().path()).endsWith("returns", "return");
+    assertThat(request.closing().get(0)).endsWith("ring me.");
+    assertThat(request.signature())
+        .hasSize(4)
+        .startsWith("Grace Adeyemi")
+        .endsWith(request.from(), "Telephone: 01632 960 001");
     assertFalse(asked.toString().contains("Alex"));
 
     done(
@@ -224,16 +228,17 @@ class MailTest {
                 new AgencyCommand.RemindAgencies("review-1", "returns", Set.of("police")),
                 CommandOptions.now()));
     assertEquals(
-        List.of("officer: You are reminded of this" + line), lines(sent(panel, minutes(13))));
+        List.of("officer: Reminder: your return is due on 27 January (case)"),
+        lines(sent(panel, minutes(13))));
   }
 
   @Test
   void a_person_providing_cover_is_notified_of_the_absent_persons_work(TestStore db) {
-    String line = ": This is yours now: Return what you hold. Case ";
-    List<String> told = mailsToTheOfficersCover(db, "director");
+
+    List<RenderedMail> told = mailsToTheOfficersCover(db, "director");
     assertEquals(1, told.size(), told::toString);
-    assertTrue(told.get(0).startsWith("director" + line), told::toString);
-    assertTrue(told.get(0).endsWith("You cover for somebody who is away."), told::toString);
+    assertThat(lines(told)).containsExactly(REQUEST.replace("officer", "director"));
+    assertThat(told.get(0).opening()).anyMatch(text -> text.contains("covering for a colleague"));
   }
 
   @Test
@@ -241,7 +246,7 @@ class MailTest {
     assertEquals(List.of(), mailsToTheOfficersCover(db, "somebody-else"));
   }
 
-  private static List<String> mailsToTheOfficersCover(TestStore db, String by) {
+  private static List<RenderedMail> mailsToTheOfficersCover(TestStore db, String by) {
     PanelFixture panel = withEmailAddresses(db, by);
     LocalDate today = LocalDate.of(2026, 1, 14);
     PersonRow away =
@@ -261,7 +266,7 @@ class MailTest {
     sent(panel, minutes(3));
     panel.onCase(
         "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
-    return lines(sent(panel, minutes(3)));
+    return sent(panel, minutes(3));
   }
 
   @Test
@@ -310,8 +315,10 @@ class MailTest {
           "",
           "",
           "",
-          "",
+          new MailSender("", "", "", ""),
           List.of(),
+          List.of(),
+          Optional.empty(),
           Optional.empty());
     }
 
@@ -373,10 +380,7 @@ class MailTest {
       boolean friday = day.equals("2026-01-23");
       assertEquals(
           friday
-              ? List.of(
-                  "officer: This is due soon: Return what you hold. Case "
-                      + reference
-                      + ". Due by 27 January 2026.")
+              ? List.of("officer: Reminder: your return is due on 27 January (case)")
               : List.of(),
           lines(sent(panel, then.plusSeconds(600))),
           day);
@@ -387,10 +391,7 @@ class MailTest {
     casework(panel, after).reminders().enqueue(db.here());
     casework(panel, after.plusSeconds(60)).reminders().enqueue(db.here());
     assertEquals(
-        List.of(
-            "officer: This is overdue: Return what you hold. Case "
-                + reference
-                + ". It was due by 27 January 2026."),
+        List.of("officer: Overdue: your return was due on 27 January (case)"),
         lines(sent(panel, after.plusSeconds(600))));
   }
 
@@ -411,23 +412,20 @@ class MailTest {
             List.of(
                 new ActionCommand.AgreeActions.Agreed(
                     "Tell Alex.", "icb", Optional.empty(), LocalDate.of(2026, 1, 27)))));
-    String due = ": Action 1. Case " + reference + ". Due by 27 January 2026.";
-    assertEquals(List.of("clerk: This is yours now" + due), lines(sent(panel, minutes(3))));
+    String due = " by 27 January: Complete action 1 (case)";
+    assertEquals(List.of("clerk: Action needed" + due), lines(sent(panel, minutes(3))));
     for (String day : List.of("2026-01-22", "2026-01-23", "2026-01-26")) {
       Instant then = Instant.parse(day + "T09:00:00Z");
       casework(panel, then).reminders().enqueue(db.here());
       assertEquals(
-          day.equals("2026-01-23") ? List.of("clerk: This is due soon" + due) : List.of(),
+          day.equals("2026-01-23") ? List.of("clerk: Reminder: action needed" + due) : List.of(),
           lines(sent(panel, then.plusSeconds(600))),
           day);
     }
     Instant after = Instant.parse("2026-01-28T09:00:00Z");
     casework(panel, after).reminders().enqueue(db.here());
     assertEquals(
-        List.of(
-            "clerk: This is overdue: Action 1. Case "
-                + reference
-                + ". It was due by 27 January 2026."),
+        List.of("clerk: Overdue since 27 January: Complete action 1 (case)"),
         lines(sent(panel, after.plusSeconds(600))));
     done(
         casework(panel, after.plusSeconds(900))
@@ -438,10 +436,7 @@ class MailTest {
                 new ActionCommand.RemindActions(Set.of("action-1")),
                 CommandOptions.now()));
     assertEquals(
-        List.of(
-            "clerk: You are reminded of this: Action 1. Case "
-                + reference
-                + ". It was due by 27 January 2026."),
+        List.of("clerk: Overdue since 27 January: Complete action 1 (case)"),
         lines(sent(panel, after.plusSeconds(1200))));
   }
 
@@ -462,13 +457,7 @@ class MailTest {
             .standing()
             .meeting();
     List<RenderedMail> invited = sent(panel, minutes(3));
-    assertEquals(
-        List.of(
-            "director: You are invited to a meeting: Pack for reading. Everything for this meeting"
-                + " on one page, once it has been made.",
-            "director: You are invited to a meeting: Review Panel."
-                + " On 19 January 2026 at 10am, online."),
-        lines(invited));
+    assertEquals(List.of("director: Invitation: Review Panel, 19 January at 10am"), lines(invited));
     RenderedMail.Invitation first = invited.get(0).invitation().orElseThrow();
     assertEquals(0, first.number());
 

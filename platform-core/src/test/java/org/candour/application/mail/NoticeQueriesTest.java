@@ -174,11 +174,7 @@ class NoticeQueriesTest {
 
   private static List<String> lines(List<RenderedMail> mails) {
     return mails.stream()
-        .flatMap(
-            mail ->
-                mail.parts().stream()
-                    .flatMap(part -> part.lines().stream())
-                    .map(line -> mail.person() + ": " + line.what() + ". " + line.more()))
+        .flatMap(mail -> mail.items().stream().map(item -> mail.person() + ": " + item.subject()))
         .sorted()
         .toList();
   }
@@ -197,7 +193,7 @@ class NoticeQueriesTest {
 
     done(told.sends(NOW));
     List<RenderedMail> first = told.deliver(minutes(1), "nurse");
-    String line = ": Ask the agencies. Case " + told.reference() + ".";
+    String line = ": For your information: Ask the agencies (" + told.reference() + ")";
     assertEquals(List.of("director" + line, "inspector" + line, "officer" + line), lines(first));
     assertFalse(first.toString().contains("Alex"));
     told.record(minutes(1));
@@ -236,7 +232,7 @@ class NoticeQueriesTest {
   }
 
   private static boolean isNotice(RenderedMail mail) {
-    return mail.parts().stream().anyMatch(part -> part.heading().equals("You are told of this"));
+    return mail.items().stream().anyMatch(item -> item.kind() == MailKind.NOTICE);
   }
 
   @Test
@@ -302,11 +298,7 @@ class NoticeQueriesTest {
             db, List.of("head"), new Owner.HolderOf("head", "Head of Safeguarding in Schools"));
     done(told.sends(NOW));
     List<RenderedMail> mails = told.deliver(minutes(1));
-    assertEquals(
-        List.of(
-            "head: Ask the agencies. The case does not open for you. To know more, ask the"
-                + " business unit."),
-        lines(mails));
+    assertEquals(List.of("head: For your information: Ask the agencies"), lines(mails));
     assertFalse(mails.toString().contains(told.reference()));
   }
 

@@ -21,6 +21,7 @@ import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.erasure.ErasureScope;
 import org.candour.application.journal.Redactor;
+import org.candour.application.mail.MailItem;
 import org.candour.application.mail.MailOutbox;
 import org.candour.application.mail.RenderedMail;
 import org.candour.application.request.ListRows;
@@ -131,16 +132,11 @@ class NoteRepositoryTest {
     assertEquals(List.of(), reminders(db, Instant.parse("2026-01-15T09:00:00Z")));
     assertEquals(
         List.of(
-            "This is due soon: A task that you set yourself. Case "
-                + at.reference()
-                + ". Due by 20 January 2026."),
+            "Reminder: action needed by 20 January: Your private task (" + at.reference() + ")"),
         reminders(db, Instant.parse("2026-01-16T09:00:00Z")));
     assertEquals(List.of(), reminders(db, Instant.parse("2026-01-19T09:00:00Z")));
     assertEquals(
-        List.of(
-            "This is overdue: A task that you set yourself. Case "
-                + at.reference()
-                + ". It was due by 20 January 2026."),
+        List.of("Overdue since 20 January: Your private task (" + at.reference() + ")"),
         reminders(db, Instant.parse("2026-01-21T09:00:00Z")));
   }
 
@@ -156,11 +152,8 @@ class NoteRepositoryTest {
     mail.ifPresent(outgoing::markSent);
     assertFalse(mail.toString().contains("school"));
     return mail.stream()
-        .flatMap(renderedMail -> renderedMail.parts().stream())
-        .flatMap(
-            part ->
-                part.lines().stream()
-                    .map(line -> part.heading() + ": " + line.what() + ". " + line.more()))
+        .flatMap(rendered -> rendered.items().stream())
+        .map(MailItem::subject)
         .filter(line -> line.contains("task"))
         .toList();
   }

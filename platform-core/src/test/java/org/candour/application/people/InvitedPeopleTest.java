@@ -181,7 +181,7 @@ class InvitedPeopleTest {
   }
 
   private static Secret link(RenderedMail mail) {
-    String door = mail.door().orElseThrow();
+    String door = mail.joinPath().orElseThrow();
     return Secret.of(door.substring(door.lastIndexOf('/') + 1)).orElseThrow();
   }
 
@@ -235,14 +235,14 @@ class InvitedPeopleTest {
   }
 
   @Test
-  void is_told_the_name_of_the_partnership_and_no_other(TestStore db) {
+  void is_greeted_by_name_and_told_who_invited_them(TestStore db) {
     Fixture place = begun(db);
     done(place.does(invite(" Ben Field <ben@example.org>", WORKS, false)));
     RenderedMail mail = place.mails().get(0);
     assertEquals("ben@example.org", mail.address());
-    assertEquals("You are invited to " + mail.from(), mail.subject());
-    String all = mail.subject() + mail.parts() + mail.name();
-    assertFalse(all.contains("Ben") || all.contains("Ann"), all);
+    assertEquals("Set up your account with " + mail.from(), mail.subject());
+    assertThat(mail.name()).isEqualTo("Ben Field");
+    assertThat(mail.sender().name()).startsWith("Ann");
     assertEquals(List.of(), place.mails(), "once");
   }
 
@@ -384,7 +384,7 @@ class InvitedPeopleTest {
 
       assertThat(mails).extracting(RenderedMail::address).containsExactly("ann@example.org");
       assertThat(mails.get(0).subject()).endsWith("Confirm or decline an account");
-      assertThat(mails.get(0).parts().toString()).doesNotContain("Ben", "Field", "@");
+      assertThat(mails.get(0).items().toString()).doesNotContain("Ben", "Field", "@");
     }
 
     @Test

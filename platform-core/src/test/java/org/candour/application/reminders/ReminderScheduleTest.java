@@ -163,12 +163,12 @@ class ReminderScheduleTest {
     Optional<RenderedMail> next = outgoing.next(db.here());
     while (next.isPresent()) {
       RenderedMail mail = next.get();
-      mail.parts()
-          .forEach(
-              part ->
-                  part.lines().stream()
-                      .filter(line -> line.what().equals("Return what you hold"))
-                      .forEach(line -> all.add(mail.person() + ": " + part.heading())));
+      mail.items().stream()
+          .filter(
+              item ->
+                  item.subject()
+                      .matches(".*(your return|information request|Return what you hold).*"))
+          .forEach(item -> all.add(mail.person() + ": " + item.kind()));
       outgoing.markSent(mail);
       next = outgoing.next(db.here());
     }
@@ -182,10 +182,10 @@ class ReminderScheduleTest {
             Reminder.before(5), Reminder.before(2), Reminder.after(1), reminder(5, false, NURSE));
     assertEquals(
         Map.of(
-            "2026-01-20", List.of("officer: This is due soon"),
-            "2026-01-23", List.of("officer: This is due soon"),
-            "2026-01-28", List.of("officer: This is overdue"),
-            "2026-02-03", List.of("nurse: Others have not done this", "officer: This is overdue")),
+            "2026-01-20", List.of("officer: SOON"),
+            "2026-01-23", List.of("officer: SOON"),
+            "2026-01-28", List.of("officer: LATE"),
+            "2026-02-03", List.of("nurse: UNDONE", "officer: LATE")),
         remindersByDay(db, policy(whole, Map.of())));
   }
 
@@ -193,9 +193,8 @@ class ReminderScheduleTest {
   void a_step_with_its_own_schedule_reminds_only_the_agency_that_owes_it(TestStore db) {
     assertEquals(
         Map.of(
-            "2026-01-26", List.of("officer: This is due soon"),
-            "2026-01-29",
-                List.of("commissioner: Others have not done this", "officer: This is overdue")),
+            "2026-01-26", List.of("officer: SOON"),
+            "2026-01-29", List.of("commissioner: UNDONE", "officer: LATE")),
         remindersByDay(
             db,
             policy(

@@ -1,0 +1,44 @@
+package org.candour.application.mail;
+
+import java.util.List;
+import org.candour.domain.body.MeetingMode;
+
+/** Words the emails about a meeting. They name no case, because every invitee receives them. */
+final class MeetingMailText {
+  private static final String APOLOGIES =
+      "If you cannot attend, send your apologies on the meeting page and name a deputy.";
+
+  private MeetingMailText() {}
+
+  static MailItem invitation(RenderedMail.Invitation meeting) {
+    String title = meeting.what() + ", " + MailDates.brief(meeting.startsAt());
+    String when = MailDates.full(meeting.startsAt());
+    List<String> path = List.of("meetings", meeting.body(), meeting.uid());
+    if (meeting.calledOff()) {
+      return MailItem.of(
+          MailKind.MEETING,
+          "Cancelled: " + title,
+          "The meeting on " + when + " is cancelled. You do not need to do anything.",
+          new MailItem.Link("See the meeting", path));
+    }
+    return MailItem.of(
+        MailKind.MEETING,
+        (meeting.moved() ? "Rescheduled: " : "Invitation: ") + title,
+        (meeting.moved() ? "The meeting has moved to " : "You are invited to a meeting on ")
+            + when
+            + ", "
+            + place(meeting.mode())
+            + "."
+            + (meeting.link().isEmpty() ? "" : " The joining link is in the calendar invitation."),
+        new MailItem.Link(
+            meeting.moved()
+                ? "Please confirm again whether you can attend"
+                : "Please confirm whether you can attend",
+            path),
+        APOLOGIES);
+  }
+
+  private static String place(MeetingMode mode) {
+    return mode == MeetingMode.REMOTE ? "online" : "in person";
+  }
+}
