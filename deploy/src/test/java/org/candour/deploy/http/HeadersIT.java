@@ -45,7 +45,7 @@ class HeadersIT extends AbstractHttpTestCase {
         "GET /",
         "GET /sign-in",
         "GET /accessibility",
-        "GET /static/app.css",
+        "GET /static/candour.css",
         "GET /static/nothing.css",
         "GET /nothing",
         "GET /problem.html",

@@ -64,7 +64,7 @@ class BusinessManagerIT extends AbstractUserStory {
 
   private void seesWhatIsDueToday(StoryUser grace) {
     job("What must I do today");
-    grace.goesTo("Work");
+    grace.goesTo("Home");
     grace.takesUpWhatIsDue("");
     assertTrue(grace.url().matches(".*/(steps|duties)(/.+)?"), grace.url());
     job("");
@@ -218,7 +218,7 @@ class BusinessManagerIT extends AbstractUserStory {
   private void findsTheCaseAgain(StoryUser grace) {
     job("Find a case");
     grace.page().locator("#find-text").fill("hawthorn child");
-    grace.presses("Find");
+    grace.presses("Search");
     grace.reads("Case " + reference + " (CH)");
     assertFalse(grace.page().url().contains("hawthorn"), grace.page().url());
     grace.followsTo("/cases/" + reference);

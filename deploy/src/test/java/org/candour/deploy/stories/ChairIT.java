@@ -122,7 +122,7 @@ class ChairIT extends AbstractUserStory {
     grace.press("Save");
     grace.assertShows("Your notes have been saved");
     writesTheMinutes(grace, meeting);
-    karen.goesTo("Work");
+    karen.goesHome();
     karen.follows("These minutes wait for you to confirm them");
     karen.reads("Colin West joined late.");
     karen.presses("Confirm the minutes");

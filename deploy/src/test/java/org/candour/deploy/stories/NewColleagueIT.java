@@ -85,7 +85,7 @@ class NewColleagueIT extends AbstractUserStory {
   }
 
   private static void findsTheirWork(StoryUser jo) {
-    jo.goesTo("Work");
+    jo.goesTo("Home");
     jo.reads("My work", "Meetings ahead");
     jo.goesTo("Cases");
     jo.followsTo(jo.page().locator("tbody th a").first().getAttribute("href"));

@@ -111,7 +111,7 @@ class PanelMemberIT extends AbstractUserStory {
   }
 
   private static void saysThatHerVoteIsRight(StoryUser susan, String reference) {
-    susan.goesTo("Work");
+    susan.goesHome();
     susan.reads("Is the record of these meetings right?");
     susan.follows("Meeting on case " + reference);
     susan.reads("Collaborative Learning Exercise", "Susan Bright");

@@ -94,9 +94,22 @@ final class StoryUser {
     navigates(() -> page.navigate(url));
   }
 
-  /** Opens a section of the service from the menu. */
+  /** Opens the home page, whatever this user's menu calls it. */
+  void goesHome() {
+    navigates(() -> page.locator(".cd-header__name").click());
+  }
+
+  /** Opens a section of the service from the menu, or else from the home page. */
   void goesTo(String section) {
-    navigates(() -> link(page.locator("nav[aria-label='Menu']"), section).click());
+    Locator item = link(page.locator("nav[aria-label='Menu']"), section);
+    if (item.count() > 0) {
+      navigates(item::click);
+      return;
+    }
+    if (!url().endsWith("/work")) {
+      goesHome();
+    }
+    follows(section);
   }
 
   void follows(String link) {

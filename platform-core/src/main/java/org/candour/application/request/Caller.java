@@ -18,6 +18,7 @@ import org.candour.engine.validation.Authority;
  * @param runs whether they hold a business unit post
  * @param scrutinises whether they hold a scrutineer post
  * @param closed whether the partnership is closed, and so read-only
+ * @param role selects their menu and home page
  */
 public record Caller(
     TenantUser who,
@@ -27,7 +28,8 @@ public record Caller(
     boolean runs,
     boolean scrutinises,
     Framework framework,
-    boolean closed) {
+    boolean closed,
+    PrimaryRole role) {
   /** The refusal for any write to a closed partnership. */
   public static final Reason CLOSED =
       Reason.authority("This partnership is closed. You can read everything, and add nothing.")
@@ -35,7 +37,7 @@ public record Caller(
               "You can still end appointments and access, and erase data. For anything else, ask the"
                   + " operator to reopen it.");
 
-  /** Creates a caller in an open partnership. */
+  /** Creates a caller in an open partnership who is neither a chair nor an agency contact. */
   public Caller(
       TenantUser who,
       String name,
@@ -44,7 +46,18 @@ public record Caller(
       boolean runs,
       boolean scrutinises,
       Framework framework) {
-    this(who, name, capacities, agencies, runs, scrutinises, framework, false);
+    this(
+        who,
+        name,
+        capacities,
+        agencies,
+        runs,
+        scrutinises,
+        framework,
+        false,
+        runs
+            ? PrimaryRole.BUSINESS_UNIT
+            : scrutinises ? PrimaryRole.SCRUTINEER : PrimaryRole.MEMBER);
   }
 
   /** Resolves the user's current roles. Empty if they have none in the partnership. */
@@ -64,7 +77,8 @@ public record Caller(
                     authority.isBusinessUnit(who.person()),
                     authority.isScrutineer(who.person()),
                     f,
-                    data.closed()));
+                    data.closed(),
+                    PrimaryRole.of(who.person(), authority, f)));
   }
 
   /**

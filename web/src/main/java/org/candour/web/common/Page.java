@@ -2,6 +2,7 @@ package org.candour.web.common;
 
 import java.util.List;
 import org.candour.application.request.Caller;
+import org.candour.application.request.PrimaryRole;
 
 /**
  * View model for the layout shared by all pages. Absent texts are empty strings.
@@ -9,6 +10,7 @@ import org.candour.application.request.Caller;
  * @param title the page title, without the service name
  * @param failed whether the page reports errors, which adds a prefix to the title
  * @param policy the URL of the partnership's policy page
+ * @param searchable whether the menu has a search box
  * @param banner the flash message for the notification banner
  * @param closed whether the partnership is closed and so read-only
  */
@@ -19,7 +21,7 @@ public record Page(
     String home,
     String policy,
     String user,
-    String capacity,
+    boolean searchable,
     List<Link> menu,
     List<Link> crumbs,
     String banner,
@@ -33,17 +35,12 @@ public record Page(
 
   /** Creates the layout for a page outside any partnership. */
   public static Page plain(String title) {
-    return new Page(title, false, "", "/", "", "", "", List.of(), List.of(), "", false);
+    return new Page(title, false, "", "/", "", "", false, List.of(), List.of(), "", false);
   }
 
   /** Creates the layout for a partnership page in the given menu section. */
   public static Page of(Caller caller, MenuSection section, String title) {
     String base = Urls.of("p", caller.who().partnership().value());
-    List<Link> menu =
-        List.of(MenuSection.values()).stream()
-            .filter(s -> s.isVisibleTo(caller))
-            .map(s -> new Link(s.label(), base + s.path(), s == section))
-            .toList();
     return new Page(
         title,
         false,
@@ -51,8 +48,8 @@ public record Page(
         base + MenuSection.WORK.path(),
         base + MenuSection.POLICY.path(),
         caller.name(),
-        String.join(", ", caller.capacities()),
-        menu,
+        caller.role() != PrimaryRole.AGENCY_CONTACT,
+        new Menu(base, section).links(caller),
         List.of(),
         "",
         caller.closed());
@@ -73,6 +70,27 @@ public record Page(
     return home.replaceFirst("/work$", "/mail");
   }
 
+  /** Returns the URL of the user's account page. */
+  public String account() {
+    return home.replaceFirst("/work$", MenuSection.ACCOUNT.path());
+  }
+
+  /** Returns a copy with no menu or breadcrumbs, for a user who has only this page to deal with. */
+  public Page withoutNavigation() {
+    return new Page(
+        title,
+        failed,
+        partnership,
+        home,
+        policy,
+        user,
+        false,
+        List.of(),
+        List.of(),
+        banner,
+        closed);
+  }
+
   /** Returns a copy with these breadcrumbs. */
   public Page withBreadcrumbs(Link... above) {
     return new Page(
@@ -82,7 +100,7 @@ public record Page(
         home,
         policy,
         user,
-        capacity,
+        searchable,
         menu,
         List.of(above),
         banner,
@@ -92,12 +110,12 @@ public record Page(
   /** Returns a copy with the error state set. */
   public Page failing(boolean fails) {
     return new Page(
-        title, fails, partnership, home, policy, user, capacity, menu, crumbs, banner, closed);
+        title, fails, partnership, home, policy, user, searchable, menu, crumbs, banner, closed);
   }
 
   /** Returns a copy with this flash message. */
   public Page withBanner(String done) {
     return new Page(
-        title, failed, partnership, home, policy, user, capacity, menu, crumbs, done, closed);
+        title, failed, partnership, home, policy, user, searchable, menu, crumbs, done, closed);
   }
 }

@@ -1,6 +1,8 @@
 package org.candour.web.common;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
 import java.io.StringWriter;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,6 +10,7 @@ import java.util.Properties;
 import org.apache.velocity.VelocityContext;
 import org.apache.velocity.app.VelocityEngine;
 import org.apache.velocity.util.introspection.SecureUberspector;
+import org.candour.http.DemoSignIns;
 import org.candour.web.sandbox.note.SandboxBanner;
 
 /**
@@ -20,12 +23,20 @@ public class TemplateRenderer {
 
   private final VelocityEngine engine = new VelocityEngine(settings());
 
+  private boolean demo;
+
+  @Inject
+  void detectDemo(Instance<DemoSignIns> signIns) {
+    demo = signIns.isResolvable() && signIns.get().demonstration();
+  }
+
   /** Renders a template to a string. Strict mode makes an unresolved reference an error. */
   public String render(String template, Map<String, ?> model) {
     StringWriter out = new StringWriter();
     Map<String, Object> all = new HashMap<>(model);
     all.putIfAbsent("session", SessionExpiryView.NONE);
     all.putIfAbsent("sandbox", SandboxBanner.NONE);
+    all.putIfAbsent("demo", demo);
     engine.getTemplate(ROOT + template).merge(new VelocityContext(all), out);
     return out.toString();
   }

@@ -4,10 +4,13 @@ import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,22 @@ public class StaticFileServlet extends HttpServlet {
           "js", "text/javascript;charset=UTF-8",
           "svg", "image/svg+xml",
           "png", "image/png");
+
+  /** The one stylesheet that pages load, joined from its sources to save a request for each. */
+  private static final String STYLESHEET = "/candour.css";
+
+  private static final List<String> STYLESHEET_SOURCES =
+      List.of(
+          "app",
+          "components",
+          "layout",
+          "case",
+          "home",
+          "returns",
+          "family",
+          "report",
+          "meetings",
+          "policy");
 
   private final transient Map<String, byte[]> cache = new ConcurrentHashMap<>();
 
@@ -63,13 +82,24 @@ public class StaticFileServlet extends HttpServlet {
     if (known != null || !TYPES.containsKey(extension(path))) {
       return known;
     }
-    try (InputStream in = StaticFileServlet.class.getResourceAsStream("/static" + path)) {
-      if (in == null) {
-        return null;
-      }
-      byte[] read = in.readAllBytes();
+    byte[] read = path.equals(STYLESHEET) ? stylesheet() : resource(path);
+    if (read != null) {
       cache.put(path, read);
-      return read;
+    }
+    return read;
+  }
+
+  private static byte[] stylesheet() throws IOException {
+    ByteArrayOutputStream joined = new ByteArrayOutputStream();
+    for (String source : STYLESHEET_SOURCES) {
+      joined.write(Objects.requireNonNull(resource("/" + source + ".css"), source));
+    }
+    return joined.toByteArray();
+  }
+
+  private static byte @Nullable [] resource(String path) throws IOException {
+    try (InputStream in = StaticFileServlet.class.getResourceAsStream("/static" + path)) {
+      return in == null ? null : in.readAllBytes();
     }
   }
 

@@ -27,6 +27,9 @@ public class FormInputRestorer {
 
   private static final String MAIN = "id=\"main-content\">";
 
+  /** The start of the page's content, below any full-width banner. */
+  private static final String CONTENT = "<div class=\"govuk-main-wrapper\">";
+
   /** Path prefixes under which a form's action URL also serves a page on GET. */
   private static final Pattern BACK_URL_PATHS = Pattern.compile("/(p|operator)/");
 
@@ -80,10 +83,10 @@ public class FormInputRestorer {
                 filled.left(),
                 "files",
                 SavedForms.files(form)));
-    int main = filled.page().indexOf(MAIN);
+    int main = filled.page().indexOf(CONTENT);
     return main < 0
         ? filled.page()
-        : new StringBuilder(filled.page()).insert(main + MAIN.length(), note).toString();
+        : new StringBuilder(filled.page()).insert(main + CONTENT.length(), note).toString();
   }
 
   /** Returns the values that look like free text, meaning those that contain whitespace. */

@@ -1,0 +1,60 @@
+package org.candour.application.request;
+
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.candour.domain.body.Register;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Authority;
+
+/**
+ * The role that selects a user's menu and home page: the first of these that applies to them. It
+ * grants no permissions.
+ */
+public enum PrimaryRole {
+  BUSINESS_UNIT,
+  SCRUTINEER,
+  /** Holds a post that chairs a body or approves policy changes. */
+  CHAIR,
+  /** Holds any other post or seat, or deputises for a member. */
+  MEMBER,
+  /** Works for an agency and holds no post or seat. */
+  AGENCY_CONTACT;
+
+  /** Derives the role from the person's current appointments. */
+  static PrimaryRole of(PersonId person, Authority authority, Framework framework) {
+    if (authority.isBusinessUnit(person)) {
+      return BUSINESS_UNIT;
+    }
+    if (authority.isScrutineer(person)) {
+      return SCRUTINEER;
+    }
+    List<Appointment> held = authority.held().heldBy(person, authority.day());
+    if (held.stream().allMatch(appointment -> appointment.holding() instanceof WorksFor)) {
+      return AGENCY_CONTACT;
+    }
+    return chairs(authority.postsOf(person), framework, authority.day()) ? CHAIR : MEMBER;
+  }
+
+  private static boolean chairs(Set<String> posts, Framework framework, LocalDate day) {
+    if (posts.isEmpty()) {
+      return false;
+    }
+    Register register = framework.register();
+    return !Collections.disjoint(posts, framework.approving())
+        || framework.bodies().values().stream()
+            .map(constitution -> constitution.body().chair().chair(Facts.none(), day, register))
+            .anyMatch(chair -> !Collections.disjoint(posts, chair.posts()));
+  }
+
+  /** Returns the code used in the REST API. */
+  public String code() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,41 @@
+package org.candour.web.common;
+
+import java.util.List;
+import org.candour.application.request.Caller;
+
+/**
+ * Builds the main menu for a user's role. Sections that a role rarely needs are linked from the
+ * home page and the account page instead.
+ *
+ * @param base the URL of the partnership
+ * @param current the section of the page being shown
+ */
+record Menu(String base, MenuSection current) {
+  List<Link> links(Caller caller) {
+    Link home = link("Home", MenuSection.WORK);
+    Link cases = link("Cases", MenuSection.CASES);
+    Link meetings = link("Meetings", MenuSection.MEETINGS);
+    Link actions = link("Actions", MenuSection.ACTIONS);
+    Link policy = link("Policy", MenuSection.POLICY);
+    return switch (caller.role()) {
+      case BUSINESS_UNIT ->
+          List.of(home, cases, meetings, actions, link("People", MenuSection.PEOPLE), policy);
+      case SCRUTINEER ->
+          List.of(
+              home,
+              link("Scrutiny", MenuSection.SCRUTINY),
+              Link.to("Compare", "/scrutiny"),
+              cases,
+              meetings,
+              actions,
+              policy);
+      case CHAIR -> List.of(link("Overview", MenuSection.WORK), cases, meetings, actions);
+      case MEMBER -> List.of(home, meetings, cases, actions);
+      case AGENCY_CONTACT -> List.of(link("Requests", MenuSection.WORK), actions);
+    };
+  }
+
+  private Link link(String text, MenuSection section) {
+    return new Link(text, base + section.path(), section == current);
+  }
+}
