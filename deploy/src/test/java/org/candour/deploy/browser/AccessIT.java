@@ -113,7 +113,7 @@ class AccessIT extends BrowserTest {
     assertFalse(page.content().contains("Grace Adeyemi"), "nobody of others");
     page.locator("#answers-tvp").selectOption("karen-shaw");
     page.locator("form:has(#answers-tvp) button").click();
-    v.assertShows("It has been recorded who may open the case");
+    v.assertShows("Access to this case has been updated");
     assertAccessible(page);
     screenshot(page, "as-contact");
     v.signInAs("Karen Shaw");
@@ -145,7 +145,7 @@ class AccessIT extends BrowserTest {
     screenshot(page, "conflict");
     page.locator("#reason").fill("The man is my uncle.");
     v.press("Declare it and close the case to me");
-    v.assertShows("The case is closed to you");
+    v.assertShows("You can no longer see this case");
     assertFalse(isMentioned(v, aCase, meeting, "/p/mk-together/work?whose=all"));
     assertEquals(before - 1, openCases(v));
     page.navigate(meeting);
@@ -163,7 +163,7 @@ class AccessIT extends BrowserTest {
     assertTrue(page.content().contains("Standing aside because of an interest"));
     page.navigate(aCase + "/access");
     v.press("The conflict has ended");
-    v.assertShows("It has been recorded who may open the case");
+    v.assertShows("Access to this case has been updated");
     v.signInAs("Susan Bright");
     assertEquals(200, page.navigate(aCase).status());
   }
@@ -185,7 +185,7 @@ class AccessIT extends BrowserTest {
       assertAccessible(page);
       page.locator("#reason").fill("We are looking into his neighbour.");
       v.press("Ask the business unit");
-      v.assertShows("Your request has been taken. If there is such a case");
+      v.assertShows("Request received. If the case exists");
       String bannerText = page.locator(".govuk-notification-banner").innerText();
       assertTrue(answer.isEmpty() || answer.equals(bannerText), bannerText);
       answer = bannerText;

@@ -56,11 +56,11 @@ class ActionsIT extends BrowserTest {
 
     v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/actions/1");
-    v.press("Accept this, and close the action");
+    v.press("Sign off this action");
     v.open("/actions?which=closed&text=ward+board");
     assertEquals(1, page.locator("tbody tr").count());
     assertAccessible(page);
-    page.locator("a:has-text('For a board')").click();
+    page.locator("a:has-text('View the board report')").click();
     v.assertShows("Every ward does since May.");
     assertAccessible(page);
     screenshot(page, "actions-for-a-board");

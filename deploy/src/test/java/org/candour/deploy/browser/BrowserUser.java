@@ -114,7 +114,7 @@ public record BrowserUser(Page page, String partnership) {
     happened(received);
     press("Continue");
     press("Send the referral");
-    assertShows("the review has begun");
+    assertShows("The review has started");
     return page.url().replaceAll("(/declare)?(\\?.*)?$", "");
   }
 
@@ -124,7 +124,7 @@ public record BrowserUser(Page page, String partnership) {
     assertShows("Nothing more of it is shown to you until you have declared what follows");
     page.locator("input[name='declarations']").all().forEach(box -> box.check(FORCED));
     press("Declare it and go on");
-    assertShows("What you declared has been recorded");
+    assertShows("Your declaration has been recorded");
   }
 
   /** Asserts that the URL shows the standard not-found page. */
@@ -149,7 +149,7 @@ public record BrowserUser(Page page, String partnership) {
     answersTheRest();
     happened(when);
     press("Record");
-    assertShows("It has been recorded");
+    assertShows("Your changes have been recorded");
   }
 
   /** Starts a policy draft, setting aside any that is already open. */
@@ -184,7 +184,7 @@ public record BrowserUser(Page page, String partnership) {
       answersTheRest();
       press("Send");
     }
-    assertShows("answer has been sent");
+    assertShows("return has been sent");
   }
 
   /** Schedules a meeting for today with the decision on its agenda and ends on the meeting page. */

@@ -162,7 +162,7 @@ class CorrectionsIT extends BrowserTest {
     screenshot(page, "plan-day");
     v.date("on", LocalDate.now(ZoneId.of("Europe/London")).plusMonths(8));
     v.press("Record");
-    v.assertShows("It has been recorded");
+    v.assertShows("Your changes have been recorded");
     page.navigate(aCase + "/steps");
     v.assertShows("Change the day of: Report published");
     screenshot(page, "case-day-planned");
@@ -203,7 +203,7 @@ class CorrectionsIT extends BrowserTest {
     assertAccessible(page);
     screenshot(page, "open-review-check");
     v.press("Open the review");
-    v.assertShows("The review has begun in this case");
+    v.assertShows("The review has been added to this case");
     assertEquals(2, page.locator("li[id^='review-']").count());
     assertAccessible(page);
     screenshot(page, "case-two-reviews");

@@ -55,7 +55,7 @@ class FilesIT extends BrowserTest {
         v,
         file("تقرير المدرسة.pdf", PDF),
         file("Zoë.txt", "A note.".getBytes(StandardCharsets.UTF_8)));
-    v.assertShows("What you sent has been attached");
+    v.assertShows("Your files have been attached");
     v.assertShows("Zoë.txt");
     assertAccessible(page);
     screenshot(page, "files");
@@ -95,7 +95,7 @@ class FilesIT extends BrowserTest {
     other.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Sign out")).click();
     other.getByText("You have signed out").first().waitFor();
     sends(v, file("Zoë’s notes.pdf", PDF));
-    v.assertShows("Your files did not arrive");
+    v.assertShows("Your files were not uploaded");
     assertAccessible(page);
     v.signInAs("Grace Adeyemi");
     v.assertShows("Zoë’s notes.pdf");
@@ -105,7 +105,7 @@ class FilesIT extends BrowserTest {
     assertEquals(to, page.locator("#to").inputValue());
     assertAccessible(page);
     sends(v, file("Zoë’s notes.pdf", PDF));
-    v.assertShows("What you sent has been attached");
+    v.assertShows("Your files have been attached");
   }
 
   @Test
@@ -120,7 +120,7 @@ class FilesIT extends BrowserTest {
     v.assertShows("Good.pdf");
     page.getByText("Attach a new version").first().click();
     sends(v, file("Better.pdf", PDF));
-    v.assertShows("What you sent has been attached");
+    v.assertShows("Your files have been attached");
     v.assertShows("Earlier versions");
     page.navigate(aCase + "/history");
     v.assertShows("New version of a file");

@@ -65,7 +65,7 @@ class HowACaseEndsIT extends BrowserTest {
     v.assertShows("Opened by mistake");
     screenshot(page, "mistake-listed");
     page.navigate(twice);
-    page.locator("a:has-text('take this back')").click();
+    page.locator("a:has-text('Reopen this case')").click();
     v.press("Withdraw the entry");
     page.navigate(twice);
     assertEquals(0, page.locator("h2:has-text('Opened by mistake')").count());

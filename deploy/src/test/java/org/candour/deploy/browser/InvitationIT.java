@@ -92,7 +92,7 @@ class InvitationIT extends BrowserTest {
     grace.assertShows("Check the invitation");
     assertAccessible(graces);
     grace.press("Invite them");
-    grace.assertShows("The invitation is on its way");
+    grace.assertShows("We are emailing the invitation");
     grace.assertShows("Jo Hartley");
     grace.assertShows("not yet accepted");
     assertAccessible(graces);
@@ -111,7 +111,7 @@ class InvitationIT extends BrowserTest {
     screenshot(jos, "join");
     signsIn(jos, "Jo Hartley");
     jo.press("I am Jo Hartley");
-    jo.assertShows("You have come in");
+    jo.assertShows("Your account is ready");
     jo.assertShows("Detective Inspector, Thames Valley Police");
     assertAccessible(jos);
     screenshot(jos, "joined");

@@ -134,7 +134,7 @@ class ListsIT extends BrowserTest {
     v.date("by", today().plusDays(2));
     assertAccessible(page);
     v.press("Keep it");
-    v.assertShows("Nobody else sees it");
+    v.assertShows("Only you can see it");
     assertAccessible(page);
     screenshot(page, "own-notes");
     v.open("/work");

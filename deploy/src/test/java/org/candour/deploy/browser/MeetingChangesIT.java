@@ -69,7 +69,7 @@ class MeetingChangesIT extends BrowserTest {
     assertAccessible(page);
     screenshot(page, "meeting-move");
     starts(v, today, "0:01", "Move the meeting");
-    v.assertShows("It has been recorded");
+    v.assertShows("Your changes have been recorded");
     page.getByText("report what happened").first().click();
     v.press("Continue");
     v.assertShows("Choose what is decided");

@@ -87,7 +87,7 @@ class NewPartnershipIT extends BrowserTest {
             });
     jo.press("Continue");
     jo.press("Send the referral");
-    jo.assertShows("the review has begun");
+    jo.assertShows("The review has started");
     System.out.println(
         String.format(
             Locale.UK,
@@ -117,7 +117,7 @@ class NewPartnershipIT extends BrowserTest {
     int open = questions.count();
     assertTrue(open > 4, () -> open + " questions");
     questions.first().locator("button:has-text('Leave it not set')").click();
-    jo.assertShows("It stays as it is");
+    jo.assertShows("No change was made");
     assertEquals(open - 1, questions.count());
     jos.navigate(jos.url().replaceAll("/policy/.*", "/work"));
     jo.assertShows("Your policy leaves " + (open - 1) + " things to you");

@@ -100,8 +100,7 @@ class PagesIT extends BrowserTest {
     screenshot(here, "sessions");
     here.locator("button:has-text('Sign out everywhere else')").click();
     assertEquals(1, here.locator("tbody tr").count());
-    assertTrue(
-        here.content().contains("You are signed in only where it is listed here."), here.url());
+    assertTrue(here.content().contains("Your remaining sessions are listed below."), here.url());
     left.reload();
     assertTrue(left.url().contains("/sign-in"), left.url());
     Page looked = page();
@@ -205,12 +204,12 @@ class PagesIT extends BrowserTest {
     v.page().locator("#note").fill("Neglect was the theme.");
     screenshot(v.page(), "duty");
     v.press("Record");
-    v.assertShows("It has been recorded");
+    v.assertShows("Your changes have been recorded");
     assertTrue(v.page().url().contains("/bodies/mktsp"), v.page().url());
     v.assertShows("Neglect was the theme.");
     v.page().locator("a[href$='/back']").first().click();
     v.press("Take it back");
-    v.assertShows("The entry has been taken back.");
+    v.assertShows("The entry has been withdrawn.");
     assertFalse(v.page().content().contains("Neglect was the theme."));
   }
 
@@ -258,7 +257,7 @@ class PagesIT extends BrowserTest {
       page.waitForSelector("button[value=send]");
       page.locator("button[value=send]").click();
       page.waitForURL("**?done=referred");
-      assertTrue(page.content().contains("the review has begun"));
+      assertTrue(page.content().contains("The review has started"));
       screenshot(page, "case");
     }
 

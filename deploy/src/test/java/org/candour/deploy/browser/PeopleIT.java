@@ -140,13 +140,13 @@ class PeopleIT extends BrowserTest {
     v.date("from", TODAY.plusMonths(2));
     v.press("Continue");
     v.press("Appoint");
-    v.assertShows("Later");
+    v.assertShows("Future");
     page.locator("a:has-text('Withdraw: Senior')").click();
     v.press("Withdraw the entry");
     v.assertShows("Say what was wrong");
     v.answer("reason", "Another person was meant.");
     v.press("Withdraw the entry");
-    v.assertShows("The entry has been taken back");
+    v.assertShows("The entry has been withdrawn");
     v.open("/people/history");
     v.assertShows("Withdrawn by entry");
     v.assertShows("Another person was meant.");
@@ -172,7 +172,7 @@ class PeopleIT extends BrowserTest {
     v.assertShows("Confirm that the answers are to be erased for good");
     page.locator("#sure").check();
     v.press("Erase the answers");
-    v.assertShows("The answers have been erased for good");
+    v.assertShows("The answers have been permanently erased");
     v.assertShows("Name erased");
     assertTrue(!page.content().contains("Invented Departed"), page.url());
     v.open("/people/history");

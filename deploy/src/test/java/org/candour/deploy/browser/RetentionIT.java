@@ -123,10 +123,10 @@ class RetentionIT extends BrowserTest {
     v.press("Erase the record");
     v.assertShows("There is nothing to erase");
     page.navigate(aCase);
-    v.assertShows("What was personal in this case was erased on");
-    assertFalse(page.content().contains("take this back"));
+    v.assertShows("The personal data in this case was erased on");
+    assertFalse(page.content().contains("Reopen this case"));
     page.navigate(aCase + "/history");
-    v.assertShows("Erased as past its time");
+    v.assertShows("Erased at the end of its retention period");
     screenshot(page, "retention-history");
     assertFalse(page.content().contains("Hornbeam"));
 
@@ -217,7 +217,7 @@ class RetentionIT extends BrowserTest {
     assertAccessible(page);
     page.locator("#sure").check(new Locator.CheckOptions().setForce(true));
     visitor.press("Erase these items");
-    visitor.assertShows("have been erased for good");
+    visitor.assertShows("have been permanently erased");
     screenshot(page, "erasure-stored-data");
     assertThat(hospital.get(caseUrl + "/files").expectStatus(200).body().toString())
         .doesNotContain("Quill");

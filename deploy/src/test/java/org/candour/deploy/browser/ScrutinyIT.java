@@ -95,7 +95,7 @@ class ScrutinyIT extends BrowserTest {
     v.answer("seed", "48213377");
     page.locator("[name='from-year']").fill("2020");
     v.press("Draw the sample");
-    v.assertShows("The sample has been drawn and recorded.");
+    v.assertShows("The sample has been chosen and recorded.");
     v.assertShows("Sample of 2 cases");
     v.assertShows("it is the same 2 of");
     page.locator("summary:has-text('Check it by hand')").click();

@@ -73,7 +73,7 @@ class ToADecisionIT extends BrowserTest {
     v.answer("option", "endorses");
     v.answersTheRest();
     v.press("Record");
-    v.assertShows("It has been recorded");
+    v.assertShows("Your changes have been recorded");
     v.assertShows("Template and letter sent to the national Panel");
   }
 

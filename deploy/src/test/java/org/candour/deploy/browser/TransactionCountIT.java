@@ -43,7 +43,7 @@ class TransactionCountIT extends BrowserTest {
         .during(
             () -> {
               v.press("Record");
-              v.assertShows("It has been recorded");
+              v.assertShows("Your changes have been recorded");
             });
   }
 }

@@ -169,7 +169,7 @@ class KeycloakIT {
       Page page = page();
       signIn(page, "eve");
       page.waitForURL(service.address().toString());
-      assertTrue(main(page).contains("You hold no post or seat"), main(page));
+      assertTrue(main(page).contains("You do not have a role"), main(page));
       assertEquals(404, page.navigate(HOME + "/work").status());
       page.navigate("/");
       AccessibilityChecker.assertNoViolations(page);
@@ -454,7 +454,7 @@ class KeycloakIT {
       page.waitForURL("**/signed-out*");
       signIn(page, "bob");
       page.waitForURL("**/kept?to=**");
-      press(page, "Throw it away");
+      press(page, "Delete draft");
       page.waitForURL("**/work");
       assertFalse(savedForms().contains(KeycloakBackedService.BOB));
     }

@@ -52,7 +52,7 @@ class AgencyContactIT extends AbstractUserStory {
     job("Answer as an agency");
     tom.answers(KNOWN, "Three calls in two years.");
     tom.presses("Save for later");
-    tom.reads("It has been saved", "Last saved by Tom Ferris");
+    tom.reads("Your draft has been saved", "Last saved by Tom Ferris");
     job("");
     tom.presses("Sign out");
   }
@@ -105,7 +105,7 @@ class AgencyContactIT extends AbstractUserStory {
     byte[] log = "%PDF-1.7 calls %%EOF".getBytes(StandardCharsets.US_ASCII);
     tom.uploads("files", new FilePayload("Calls.pdf", "application/pdf", log));
     tom.presses("Attach");
-    tom.reads("What you sent has been attached", "Calls.pdf");
+    tom.reads("Your files have been attached", "Calls.pdf");
     job("");
   }
 
@@ -113,7 +113,7 @@ class AgencyContactIT extends AbstractUserStory {
     tom.follows("let them open the case");
     tom.answers("person", "karen-shaw");
     tom.presses("Let them open the case");
-    tom.reads("It has been recorded who may open the case");
+    tom.reads("Access to this case has been updated");
   }
 
   private void theColleagueSendsIt(StoryUser karen, String aCase) {
@@ -122,7 +122,7 @@ class AgencyContactIT extends AbstractUserStory {
     karen.answers(KNOWN, "Three calls in two years. I have asked both officers.");
     job("Answer as an agency");
     karen.presses("Send");
-    karen.reads("answer has been sent", "You can take it back");
+    karen.reads("return has been sent", "You can take it back");
     job("");
   }
 }

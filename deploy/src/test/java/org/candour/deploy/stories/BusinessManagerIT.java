@@ -56,7 +56,7 @@ class BusinessManagerIT extends AbstractUserStory {
             "answer-reason", "An infant has injuries that nobody can explain."));
     tom.presses("Continue");
     tom.presses("Send the referral");
-    tom.reads("the review has begun");
+    tom.reads("The review has started");
     job("");
     aCase = tom.url();
     reference = aCase.substring(aCase.lastIndexOf('/') + 1);
@@ -77,7 +77,7 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.follows("Agreement that the threshold is met");
     grace.chooses("strategy-meeting");
     grace.presses("Record");
-    grace.reads("It has been recorded");
+    grace.reads("Your changes have been recorded");
   }
 
   private void notifiesPeople(StoryUser grace) throws Exception {
@@ -85,7 +85,7 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.follows("Rapid review begun and the day 1 notices sent");
     grace.reads("Susan Bright", "Priya Nair");
     grace.presses("Send the notice");
-    grace.reads("The notice is on its way");
+    grace.reads("The notice is being sent");
     job("");
     ReceivedEmail told = mailTo("susan-bright", reference, "A rapid review has begun.");
     assertFalse(told.has("Hawthorn"), told.text());
@@ -212,7 +212,7 @@ class BusinessManagerIT extends AbstractUserStory {
     imran.answer("option", "agrees");
     imran.press("Continue");
     imran.press("Record");
-    imran.assertShows("It has been recorded");
+    imran.assertShows("Your changes have been recorded");
   }
 
   private void findsTheCaseAgain(StoryUser grace) {

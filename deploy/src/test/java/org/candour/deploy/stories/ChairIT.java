@@ -114,7 +114,7 @@ class ChairIT extends AbstractUserStory {
     karen.reads("Disagreement settled", "Karen Shaw");
     karen.answers("reason", "Say that Colin West joined late.");
     karen.presses("Send them back");
-    karen.reads("You have sent the minutes back");
+    karen.reads("You have returned the minutes");
     grace.page().navigate(meeting + "/minutes");
     grace.assertShows("Say that Colin West joined late.");
     grace.page().locator("a[href$='/parts/other-business']").click();

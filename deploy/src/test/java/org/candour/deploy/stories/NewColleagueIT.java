@@ -46,7 +46,7 @@ class NewColleagueIT extends AbstractUserStory {
     unit.presses("Continue");
     unit.reads("Check the invitation");
     unit.presses("Invite them");
-    unit.reads("The invitation is on its way", JO, "not yet accepted");
+    unit.reads("We are emailing the invitation", JO, "not yet accepted");
     job("");
   }
 
@@ -70,7 +70,7 @@ class NewColleagueIT extends AbstractUserStory {
     jo.follows("Sign in");
     jo.presses(JO);
     jo.presses("I am " + JO);
-    jo.reads("You have come in", HOLDS);
+    jo.reads("Your account is ready", HOLDS);
   }
 
   private static void saysWhoCovers(StoryUser jo) {

@@ -58,7 +58,7 @@ class PanelMemberIT extends AbstractUserStory {
   private static void sendsApologies(StoryUser susan) {
     susan.answers("comes", "no");
     susan.presses("Save the answer");
-    susan.reads("It has been recorded who comes");
+    susan.reads("Your reply has been recorded");
   }
 
   private static void packed(BrowserUser grace, String meeting) {
@@ -77,7 +77,7 @@ class PanelMemberIT extends AbstractUserStory {
     susan.expands("Your own note");
     susan.page().locator("textarea[name='note']:visible").first().fill("Ask who was on call.");
     susan.presses("Keep the note");
-    susan.reads("Your note has been kept");
+    susan.reads("Your note has been saved");
     if (susan.page().locator("button:has-text('Make the PDF')").count() > 0) {
       susan.presses("Make the PDF");
     }
@@ -96,7 +96,7 @@ class PanelMemberIT extends AbstractUserStory {
     if (grace.page().locator("#proposed").count() > 0) { // today may not be a working day
       grace.press("Move the meeting");
     }
-    grace.assertShows("It has been recorded");
+    grace.assertShows("Your changes have been recorded");
   }
 
   private void comesAfterAll(StoryUser susan, String meeting, VEvent invited) throws Exception {
@@ -107,7 +107,7 @@ class PanelMemberIT extends AbstractUserStory {
     susan.opens(changed.link("/meetings/"));
     susan.answers("comes", "yes");
     susan.presses("Save the answer");
-    susan.reads("It has been recorded who comes");
+    susan.reads("Your reply has been recorded");
   }
 
   private static void saysThatHerVoteIsRight(StoryUser susan, String reference) {
@@ -117,6 +117,6 @@ class PanelMemberIT extends AbstractUserStory {
     susan.reads("Collaborative Learning Exercise", "Susan Bright");
     susan.answers("answer", "right");
     susan.presses("Record");
-    susan.reads("It has been recorded");
+    susan.reads("Your changes have been recorded");
   }
 }

@@ -31,7 +31,7 @@ class ScrutineerIT extends AbstractUserStory {
     tom.choose(aCase, "agency-information", "return");
     tom.answer("answer-what-is-known", "Not yet for others.");
     tom.press("Save for later");
-    tom.assertShows("It has been saved");
+    tom.assertShows("Your draft has been saved");
     return tom.page().url().replaceAll("\\?.*", "");
   }
 
@@ -39,7 +39,7 @@ class ScrutineerIT extends AbstractUserStory {
     imran.reads("Choose a partnership", "MK Together", "Kent");
     imran.readsNothingOf("Dudley");
     job("Compare partnerships");
-    imran.follows("Compare the partnerships that have appointed you");
+    imran.follows("Compare your partnerships");
     imran.reads("Numbers from 1 to 4 are not shown");
     job("");
     imran.readsNothingOf("Dudley");
@@ -84,6 +84,6 @@ class ScrutineerIT extends AbstractUserStory {
     imran.followsTo("/steps/scrutineer/endorse");
     imran.chooses("agrees");
     imran.presses("Record");
-    imran.reads("It has been recorded");
+    imran.reads("Your changes have been recorded");
   }
 }

@@ -42,13 +42,13 @@ record ActionForm(String action, FormData said) {
     List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(TEXT, said));
     wrong.addAll(CommandOptionFields.checkLength(REASON, said));
     if (isReport() && progress().isEmpty()) {
-      wrong.add(FieldError.input(PROGRESS, "Choose how far it has come"));
+      wrong.add(FieldError.input(PROGRESS, "Select the progress made"));
     }
     if (said.is(DO, "change")) {
       DateInput day = DateInput.read(BY, said);
-      day.wrong().ifPresent(w -> wrong.add(FieldError.input(BY, "The last day " + w)));
+      day.wrong().ifPresent(w -> wrong.add(FieldError.input(BY, "The due date " + w)));
       if (day.when().isEmpty() && day.wrong().isEmpty()) {
-        wrong.add(FieldError.input(BY, "Enter the last day"));
+        wrong.add(FieldError.input(BY, "Enter the due date"));
       }
     }
     return wrong;

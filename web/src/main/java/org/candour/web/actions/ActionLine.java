@@ -54,6 +54,6 @@ public record ActionLine(
       return new Badge(state.waits() ? Badge.Look.RISK : Badge.Look.DONE, state.words());
     }
     Badge due = Badge.due(LondonTime.endOf(by), LondonTime.startOf(today));
-    return state == State.UNDER_WAY ? new Badge(due.look(), "Under way. " + due.words()) : due;
+    return state == State.UNDER_WAY ? new Badge(due.look(), "In progress. " + due.words()) : due;
   }
 }

@@ -117,9 +117,9 @@ public record ActionPage(
                 new Pick(
                     ActionForm.code(progress),
                     switch (progress) {
-                      case UNDER_WAY -> "It is under way";
-                      case DONE -> "It is done";
-                      case CANNOT -> "It cannot be done";
+                      case UNDER_WAY -> "In progress";
+                      case DONE -> "Completed";
+                      case CANNOT -> "Cannot be completed";
                     },
                     formData.is(ActionForm.PROGRESS, ActionForm.code(progress))))
         .toList();

@@ -120,7 +120,7 @@ public class ActionsController {
     ActionSearchCriteria wanted = ActionFilterParams.of(agency, type, which, text);
     return pages.show(
         "actions/board.vm",
-        Page.of(caller, MenuSection.ACTIONS, "Actions for a board")
+        Page.of(caller, MenuSection.ACTIONS, "Board report")
             .withBreadcrumbs(ActionsPage.link(caller)),
         BoardReportPage.of(
             casework.actions().listAll(caller.who(), wanted),

@@ -55,7 +55,7 @@ record AddActionsForm(FormData said) {
     List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(said));
     wrong.addAll(CommandOptionFields.checkLength(RECOMMENDS, said));
     if (said.text(RECOMMENDS).isEmpty() && filledSlots().findAny().isEmpty()) {
-      wrong.add(FieldError.input(WHAT + 1, "Write a recommendation or an action"));
+      wrong.add(FieldError.input(WHAT + 1, "Enter a recommendation or an action"));
     }
     filledSlots().forEach(number -> wrong.addAll(errors(number)));
     return wrong;
@@ -64,16 +64,16 @@ record AddActionsForm(FormData said) {
   private List<FieldError> errors(int number) {
     List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(WHAT + number, said));
     if (said.text(WHAT + number).isEmpty()) {
-      wrong.add(FieldError.input(WHAT + number, "Say what is to be done"));
+      wrong.add(FieldError.input(WHAT + number, "Enter what needs to be done"));
     }
     if (said.text(OWNER + number).isEmpty()) {
-      wrong.add(FieldError.input(OWNER + number, "Choose who is to do it"));
+      wrong.add(FieldError.input(OWNER + number, "Select an owner"));
     }
     DateInput.read(BY + number, said)
         .wrong()
-        .ifPresent(w -> wrong.add(FieldError.input(BY + number, "The last day " + w)));
+        .ifPresent(w -> wrong.add(FieldError.input(BY + number, "The due date " + w)));
     if (!hasDate(number)) {
-      wrong.add(FieldError.input(BY + number, "Enter the last day"));
+      wrong.add(FieldError.input(BY + number, "Enter the due date"));
     }
     return wrong;
   }

@@ -35,7 +35,7 @@ final class PlanNotificationDuties {
         duty.name(),
         Sentence.and(duty.told()),
         duty.owner().name(),
-        step.met().map(when -> "Done on " + when.words()).orElse("Still to be done"),
+        step.met().map(when -> "Completed on " + when.words()).orElse("Not started"),
         duty.rule().id().value());
   }
 }

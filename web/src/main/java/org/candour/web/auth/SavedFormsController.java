@@ -46,7 +46,7 @@ public class SavedFormsController {
         ? PageResponses.redirectTo(SignInController.safeRedirectTarget(to))
         : pages.show(
             "auth/kept.vm",
-            Page.plain("You were in the middle of something"),
+            Page.plain("You have unsent answers"),
             SavedFormsPage.of(all, SignInController.safeRedirectTarget(to)));
   }
 

@@ -10,33 +10,30 @@ public record SignInFailedPage(int status, String title, List<String> paragraphs
       case SILENT ->
           new SignInFailedPage(
               503,
-              "Signing in is not possible at the moment",
+              "You cannot sign in at the moment",
               List.of(
-                  "The sign-in of your organisation does not answer. Try again in a few minutes.",
-                  "If it goes on, tell the people who run the service."));
+                  "Your organisation’s sign-in service is not responding. Try again in a few minutes.",
+                  "If the problem continues, contact support."));
       case REFUSED ->
           new SignInFailedPage(
               403,
               "You have not been signed in",
               List.of(
-                  "Your organisation’s sign-in did not let you in, or you stopped it.",
-                  "If you should have access, ask whoever looks after your organisation’s"
-                      + " accounts."));
+                  "Your organisation’s sign-in service refused access, or you cancelled.",
+                  "If you should have access, contact your organisation’s IT team."));
       case NOT_BEGUN ->
           new SignInFailedPage(
               400,
               "Start signing in again",
               List.of(
-                  "This sign-in was begun more than 10 minutes ago, in another browser, or has been"
-                      + " used already."));
+                  "This sign-in has expired. It was started more than 10 minutes ago or in another browser, or has already been used."));
       case UNPROVEN ->
           new SignInFailedPage(
               403,
               "You have not been signed in",
               List.of(
-                  "What came back from your organisation’s sign-in does not prove who you are. Try"
-                      + " again.",
-                  "If it goes on, tell the people who run the service."));
+                  "We could not confirm your identity with your organisation’s sign-in service. Try again.",
+                  "If the problem continues, contact support."));
     };
   }
 }

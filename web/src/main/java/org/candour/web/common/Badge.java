@@ -38,21 +38,22 @@ public record Badge(Look look, String words) {
   /** Returns the badge for a step's deadline. */
   public static Badge of(StepDeadline due, Instant now) {
     return switch (due.state()) {
-      case MET -> new Badge(Look.DONE, due.dueBefore().isPresent() ? "Done in time" : "Done");
+      case MET ->
+          new Badge(Look.DONE, due.dueBefore().isPresent() ? "Completed on time" : "Completed");
       case MET_LATE ->
           new Badge(
               Look.RISK,
               due.target()
-                  ? "Done after the target"
-                  : "Done " + due.late(now).map(by -> by + " ").orElse("") + "late");
+                  ? "Completed after the target"
+                  : "Completed " + due.late(now).map(by -> by + " ").orElse("") + "late");
       case MISSED -> new Badge(Look.RISK, "Missed");
       case NOT_YET_RUNNING ->
-          new Badge(Look.REST, due.reckoning().isPresent() ? "Waits" : "No date yet");
+          new Badge(Look.REST, due.reckoning().isPresent() ? "Cannot start yet" : "No date yet");
       case NO_LONGER_ASKED -> new Badge(Look.REST, "No longer needed");
       case OPEN, OVERDUE ->
           due.dueBefore()
               .map(at -> running(due, at, now))
-              .orElse(new Badge(Look.REST, "No date set"));
+              .orElse(new Badge(Look.REST, "No due date"));
     };
   }
 

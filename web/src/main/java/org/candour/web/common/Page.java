@@ -10,7 +10,8 @@ import org.candour.application.request.PrimaryRole;
  * @param title the page title, without the service name
  * @param failed whether the page reports errors, which adds a prefix to the title
  * @param policy the URL of the partnership's policy page
- * @param searchable whether the menu has a search box
+ * @param agencyContact whether the user is an agency contact, who is shown no rule references or
+ *     search box
  * @param banner the flash message for the notification banner
  * @param closed whether the partnership is closed and so read-only
  */
@@ -21,7 +22,7 @@ public record Page(
     String home,
     String policy,
     String user,
-    boolean searchable,
+    boolean agencyContact,
     List<Link> menu,
     List<Link> crumbs,
     String banner,
@@ -48,7 +49,7 @@ public record Page(
         base + MenuSection.WORK.path(),
         base + MenuSection.POLICY.path(),
         caller.name(),
-        caller.role() != PrimaryRole.AGENCY_CONTACT,
+        caller.role() == PrimaryRole.AGENCY_CONTACT,
         new Menu(base, section).links(caller),
         List.of(),
         "",
@@ -84,7 +85,7 @@ public record Page(
         home,
         policy,
         user,
-        false,
+        agencyContact,
         List.of(),
         List.of(),
         banner,
@@ -100,7 +101,7 @@ public record Page(
         home,
         policy,
         user,
-        searchable,
+        agencyContact,
         menu,
         List.of(above),
         banner,
@@ -110,12 +111,12 @@ public record Page(
   /** Returns a copy with the error state set. */
   public Page failing(boolean fails) {
     return new Page(
-        title, fails, partnership, home, policy, user, searchable, menu, crumbs, banner, closed);
+        title, fails, partnership, home, policy, user, agencyContact, menu, crumbs, banner, closed);
   }
 
   /** Returns a copy with this flash message. */
   public Page withBanner(String done) {
     return new Page(
-        title, failed, partnership, home, policy, user, searchable, menu, crumbs, done, closed);
+        title, failed, partnership, home, policy, user, agencyContact, menu, crumbs, done, closed);
   }
 }

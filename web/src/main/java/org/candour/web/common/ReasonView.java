@@ -41,7 +41,11 @@ public record ReasonView(
         .rule()
         .filter(rule -> rule.level() == Enforcement.REFUSE_UNLESS_REASON && ownRemedy.isEmpty())
         .flatMap(Rule::setAside)
-        .map(who -> "Only the " + who.words() + " may go past this rule, with a reason.")
+        .map(
+            who ->
+                "Only the "
+                    + who.words()
+                    + " can authorise a departure from this rule, and must give a reason.")
         .orElse(ownRemedy);
   }
 

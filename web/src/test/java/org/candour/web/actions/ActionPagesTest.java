@@ -118,8 +118,8 @@ class ActionPagesTest {
             CaseHeader.subpage(view, "Actions"),
             ActionPlanPage.of(view, List.of(action(view)), TODAY));
     assertTrue(html.contains("Tell &lt;each other&gt; sooner."), html);
-    assertTrue(html.contains("<strong>What changed:</strong> 14 calls in May."), html);
-    assertTrue(html.contains("Who is told of it, by your policy"), html);
+    assertTrue(html.contains("<strong>Impact:</strong> 14 calls in May."), html);
+    assertTrue(html.contains("Who must be notified"), html);
   }
 
   @Test
@@ -131,18 +131,18 @@ class ActionPagesTest {
             "actions/action.vm",
             frame,
             ActionPage.of(action(open), "/p/x", List.of(), FormData.empty(), List.of(), TODAY));
-    assertTrue(html.contains("How far has it come?"), html);
+    assertTrue(html.contains(">Progress<"), html);
     assertTrue(html.contains("Due in 14 days"), html);
     assertTrue(html.contains("Figures.xlsx"), html);
-    assertFalse(html.contains("Accept this"), html);
+    assertFalse(html.contains("Sign off this action"), html);
     String done =
         TestPageRenderer.page(
             "actions/action.vm",
             frame,
             ActionPage.of(
                 action(planned(true)), "/p/x", List.of(), FormData.empty(), List.of(), TODAY));
-    assertFalse(done.contains("How far has it come?"), done);
-    assertTrue(done.contains("Accept this"), done);
+    assertFalse(done.contains(">Progress<"), done);
+    assertTrue(done.contains("Sign off this action"), done);
   }
 
   @Test
@@ -200,7 +200,7 @@ class ActionPagesTest {
             "actions/add.vm",
             CaseHeader.subpage(view, "Add"),
             AddActionsPage.of(view, List.of(), formData, form.errors()));
-    assertTrue(html.contains("Choose who is to do it"), html);
+    assertTrue(html.contains("Select an owner"), html);
     assertTrue(html.contains("Write it down.</textarea>"), html);
   }
 

@@ -36,13 +36,13 @@ class SessionPagesTest {
   @Test
   void say_why_it_ended_and_what_became_of_a_form() {
     String kept = ended("kept");
-    assertTrue(kept.contains("has been kept for you"), kept);
+    assertTrue(kept.contains("We have saved your answers"), kept);
     assertTrue(kept.contains("within 1 hour 30 minutes"), kept);
-    assertTrue(kept.contains("for 30 minutes, when you have been signed in for 10 hours"), kept);
+    assertTrue(kept.contains("30 minutes of inactivity, after 10 hours"), kept);
     assertTrue(kept.contains("href=\"/sign-in?to=/p/north/cases\""), kept);
     assertTrue(ended("files").contains("which files to choose again"), ended("files"));
-    assertTrue(ended("lost").contains("could not be kept"), ended("lost"));
-    assertFalse(ended("").contains("kept"), ended(""));
+    assertTrue(ended("lost").contains("could not save your answers"), ended("lost"));
+    assertFalse(ended("").contains("saved"), ended(""));
   }
 
   private static String ended(String form) {
@@ -65,7 +65,8 @@ class SessionPagesTest {
     assertTrue(
         TestPageRenderer.page("auth/signed-out.vm", frame, false)
             .contains("signed out in every window"));
-    assertTrue(TestPageRenderer.page("auth/signed-out.vm", frame, true).contains("did not answer"));
+    assertTrue(
+        TestPageRenderer.page("auth/signed-out.vm", frame, true).contains("did not respond"));
     assertTrue(
         TestPageRenderer.page("auth/leaving.vm", frame, "https://there.example/logout?a=1&b=2")
             .contains("href=\"https://there.example/logout?a=1&amp;b=2\""));

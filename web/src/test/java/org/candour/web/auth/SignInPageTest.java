@@ -57,7 +57,7 @@ class SignInPageTest {
     assertTrue(
         TestPageRenderer.page(
                 "auth/choose.vm", frame, new HomePageController.Choices(List.of(), false, false))
-            .contains("hold no post"));
+            .contains("do not have a role"));
     assertTrue(TestPageRenderer.page("auth/accessibility.vm", frame, "").contains("2.2"));
   }
 }

@@ -46,7 +46,7 @@ class CasePageFactoryTest {
     assertTrue(begun.contains("Child &lt;F&gt;"), begun);
     assertFalse(begun.contains("Invented <b>"), begun);
     String further = stepsPage(scenes.advance());
-    assertEquals(scenes.anyDone(), further.contains("What has been done"), further);
+    assertEquals(scenes.anyDone(), further.contains(">Completed</h3>"), further);
   }
 
   /** Emails, work lists and API clients link to these anchors. */

@@ -84,10 +84,10 @@ class PathsOnThePageTest {
   void that_something_is_left_out_and_leaves_it_out() {
     paths.does("chief", done("other"));
 
-    assertTrue(page("director").contains("Not shown to you yet"));
+    assertTrue(page("director").contains("What you cannot see yet"));
     assertTrue(overview("director").contains("1 thing is not shown to you yet"));
     assertFalse(page("director").contains("app-finished__name\">The Chief Executive"));
-    assertTrue(history("director").contains("Not shown to you yet"));
+    assertTrue(history("director").contains("What you cannot see yet"));
     assertFalse(history("director").contains("Entry 3."));
     assertTrue(history("chief").contains("Entry 3."));
   }
@@ -130,7 +130,7 @@ class PathsOnThePageTest {
   void nothing_about_hidden_steps_once_both_have_decided() {
     paths.does("chief", done("other")).does("director", done("one"));
 
-    assertFalse(page("director").contains("Not shown to you yet"));
+    assertFalse(page("director").contains("What you cannot see yet"));
     assertTrue(history("director").contains("Entry 3."));
   }
 }

@@ -19,7 +19,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  */
 public record ProblemPage(
     int status, String title, List<String> paragraphs, List<String> texts, Resend again) {
-  private static final String UNAVAILABLE_TITLE = "The records cannot be reached just now";
+  private static final String UNAVAILABLE_TITLE = "The service is temporarily unavailable";
 
   public ProblemPage {
     paragraphs = List.copyOf(paragraphs);
@@ -36,9 +36,8 @@ public record ProblemPage(
         404,
         "This form can no longer be sent",
         List.of(
-            "What it was for is not there any more, or you do not have access to it. It may have"
-                + " been done already, by you or by somebody else. Nothing was saved this time.",
-            "This is what you wrote. Copy what you still need."),
+            "The task no longer exists, or you do not have access to it. You or a colleague may already have completed it. Nothing was saved this time.",
+            "Your answers are below. Copy anything you still need."),
         texts,
         Resend.NOTHING);
   }
@@ -70,9 +69,8 @@ public record ProblemPage(
         500,
         "Sorry, there is a problem with the service",
         List.of(
-            "Try again later. Nothing was half saved: what you sent was either kept whole or not at"
-                + " all.",
-            "If it goes on, tell the people who run the service."));
+            "Try again later. If you submitted a form, check whether it was saved before you send it again.",
+            "If the problem continues, contact support."));
   }
 
   /** The 503 page shown when the database is unavailable. */
@@ -80,7 +78,7 @@ public record ProblemPage(
     return new ProblemPage(
         503,
         UNAVAILABLE_TITLE,
-        List.of("Wait a minute, then open the page again. Nothing that was saved is lost."));
+        List.of("Wait a minute, then open the page again. Your saved work is safe."));
   }
 
   /**
@@ -93,12 +91,11 @@ public record ProblemPage(
         UNAVAILABLE_TITLE,
         again.fields().isEmpty()
             ? List.of(
-                "Your browser still has what you sent, with its files. Wait a minute, then reload this page and agree to send it again.",
-                "Do not close this page before that.")
+                "Your browser still has your answers and files. Wait a minute, then reload this page and confirm that you want to resend the form.",
+                "Keep this page open until then.")
             : List.of(
-                "What you sent is kept on this page. Wait a minute, then send it again. It is saved"
-                    + " once, however often you send it.",
-                "Do not close this page before that."),
+                "Your answers are kept on this page. Wait a minute, then send them again. They will not be saved twice.",
+                "Keep this page open until then."),
         List.of(),
         again);
   }
@@ -117,8 +114,9 @@ public record ProblemPage(
       case 403 ->
           new ProblemPage(
               status,
-              "You cannot do this",
-              List.of("What you hold in this partnership does not carry it."));
+              "You do not have permission to do this",
+              List.of(
+                  "Your role in this partnership does not allow it. Contact the business unit if you think it should."));
       case 404 ->
           new ProblemPage(
               status,
@@ -129,30 +127,27 @@ public record ProblemPage(
       case 405 ->
           new ProblemPage(
               status,
-              "This cannot be done at this address",
-              List.of(
-                  "What was sent is not something that this page takes. Nothing was saved.",
-                  "Go to the start page and find what you want to do from there."));
+              "This page cannot accept that request",
+              List.of("Nothing was saved.", "Go to the home page and try again from there."));
       case 409 ->
           new ProblemPage(
               status,
               "This has changed since you opened it",
-              List.of("Open the page again to see how it is now. Nothing was saved."));
+              List.of("Reload the page to see the latest version. Nothing was saved."));
       case 413 ->
           new ProblemPage(
               status,
               "What you sent is too large",
               List.of(
                   "Nothing was saved.",
-                  "Go back: what you wrote is still in the form. Shorten the longest text and send"
-                      + " it again."));
+                  "Go back to the form, shorten your longest answer and send it again."));
       case 429 ->
           new ProblemPage(
               status,
-              "You have asked for this too often",
+              "Too many requests",
               List.of(
                   "Nothing was saved. Wait a minute, go back and try again.",
-                  "This can also happen when others are creating packs or downloading large files. If it goes on, tell the people who run the service."));
+                  "This can also happen when others are creating packs or downloading large files. If the problem continues, contact support."));
       case 500, 502, 503, 504 ->
           new ProblemPage(
               status,
@@ -161,7 +156,7 @@ public record ProblemPage(
       default ->
           new ProblemPage(
               status,
-              "The service could not read what was sent",
+              "We could not read your request",
               List.of("Go back and try again. Nothing was saved."));
     };
   }

@@ -169,7 +169,7 @@ class BodyPagesTest {
     String page = page(MANAGER);
 
     assertTrue(page.contains("Programme of meetings"), page);
-    assertTrue(page.contains("Missed for good: 3"), page);
+    assertTrue(page.contains("Missed: 3"), page);
     assertTrue(page.contains("Due in 16 days"), page);
     assertTrue(page.contains("/meetings/call?body=board"), page);
   }
