@@ -113,6 +113,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-suite</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
     </dependency>
@@ -276,7 +281,7 @@
           <execution>
             <!-- an OIDC provider for local trials and KeycloakIT; fetched by sign-in-server/start, not shipped -->
             <id>sign-in-server</id>
-            <phase>pre-integration-test</phase>
+            <phase>none</phase>
             <goals>
               <goal>unpack</goal>
             </goals>
@@ -290,7 +295,6 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/sign-in-server</outputDirectory>
-              <skip>${skipTests}</skip>
             </configuration>
           </execution>
           <execution>
@@ -423,6 +427,15 @@
         <configuration>
           <!-- cores + 1 forks, each with its own service, because browser tests spend much time waiting -->
           <forkCount>${test.services}</forkCount>
+          <runOrder>alphabetical</runOrder>
+          <!-- these run in BrowserSuiteIT and ProductionLikeSuiteIT; -Dit.test still selects one -->
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>org/candour/deploy/browser/*</exclude>
+            <exclude>org/candour/deploy/http/*</exclude>
+            <exclude>**/DailyBackupJobIT.java</exclude>
+            <exclude>**/InvitedAddressIT.java,**/RealServiceIT.java,**/TokenAttacksIT.java</exclude>
+          </excludes>
           <argLine>${test.compiler} -XX:+UseSerialGC -Xmx768m -Duser.timezone=UTC</argLine>
           <systemPropertyVariables>
             <candour.test.dist>${dist}</candour.test.dist>

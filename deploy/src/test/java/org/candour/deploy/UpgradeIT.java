@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.EmbeddedDatabase;
 import org.candour.deploy.database.ReleasedDatabase;
+import org.candour.deploy.launch.JavaCommand;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
@@ -85,14 +86,8 @@ class UpgradeIT {
   private void restore(Path home, Path saved, Path keys) throws Exception {
     Process process =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Dcandour.home=" + home,
-                "-jar",
-                installation.folder().resolve("candour.jar").toString(),
-                "restore",
-                saved.toString(),
-                keys.toString(),
-                "as-it-was")
+                JavaCommand.candour(
+                    home, List.of("restore", saved.toString(), keys.toString(), "as-it-was")))
             .inheritIO()
             .start();
     assertEquals(0, process.waitFor());

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.FileKeys;
@@ -17,10 +19,12 @@ import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.EmbeddedDatabase;
 import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.StartupException;
 import org.candour.persistence.CloseableStore;
 import org.candour.persistence.Schema;
 import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.proof.TreeHeadDirectory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Test fixture: a fresh installation without its application server, made up of a data directory, a
@@ -30,17 +34,51 @@ public record InstallationFixture(
     DataDirectory home, EmbeddedDatabase database, CloseableStore store) implements AutoCloseable {
   public static final YamlPolicyTexts TEXTS = new YamlPolicyTexts();
 
+  /** Copies a database that is already migrated, because creating one takes several seconds. */
   public static InstallationFixture start() throws Exception {
-    DataDirectory home =
-        DataDirectory.acquire(Path.of("target/test-homes", UUID.randomUUID().toString()));
-    EmbeddedDatabase database = EmbeddedDatabase.start(Path.of("target/dist/mariadb"), home);
-    DatabaseLogin owner = database.owner();
+    DataDirectory home = newHome();
+    copy(EmptyDatabase.data(), home.folder("database").resolve("data"));
+    EmbeddedDatabase database = startMigrated(home);
     DatabaseLogin runtime = database.runtime();
-    Schema.bringUp(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
     return new InstallationFixture(
         home,
         database,
         StandaloneStoreFactory.open(runtime.url(), runtime.user(), runtime.password(), 4));
+  }
+
+  private static DataDirectory newHome() throws StartupException {
+    return DataDirectory.acquire(Path.of("target/test-homes", UUID.randomUUID().toString()));
+  }
+
+  private static EmbeddedDatabase startMigrated(DataDirectory home) throws StartupException {
+    EmbeddedDatabase database = EmbeddedDatabase.start(Path.of("target/dist/mariadb"), home);
+    DatabaseLogin owner = database.owner();
+    DatabaseLogin runtime = database.runtime();
+    Schema.bringUp(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
+    return database;
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+  }
+
+  /** The files of a migrated database with no rows, created once for each process. */
+  private static final class EmptyDatabase {
+    private static @Nullable Path data;
+
+    static synchronized Path data() throws StartupException {
+      if (data == null) {
+        try (DataDirectory home = newHome()) {
+          startMigrated(home).close();
+          data = home.folder("database").resolve("data");
+        }
+      }
+      return data;
+    }
   }
 
   /** Returns the services with the clock fixed at this time. */

@@ -10,12 +10,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.candour.deploy.launch.DemoSignInClient;
+import org.candour.deploy.launch.JavaCommand;
 import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -77,12 +77,7 @@ class VerifyCommandIT {
   }
 
   private CommandResult verify(String... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-Dcandour.home=" + home);
-    command.add("-jar");
-    command.add(Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString());
-    command.add("verify");
+    List<String> command = JavaCommand.candour(home, List.of("verify"));
     command.addAll(List.of(arguments));
     Path output = home.resolveSibling(home.getFileName() + ".txt");
     Process process =

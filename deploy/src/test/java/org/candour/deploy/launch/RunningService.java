@@ -26,18 +26,6 @@ public final class RunningService implements AutoCloseable {
   /** The last line of the startup output, after the list of demo users. */
   private static final String STARTED = "  stop it with ";
 
-  /** JVM options for fast startup. Peak performance is lower than in production. */
-  private static final List<String> SOON =
-      List.of(
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          // the default of 48 MB at this level fills up, and methods are then compiled repeatedly
-          "-XX:ReservedCodeCacheSize=160m",
-          // verifying the server's classes takes a fifth of each start
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:-BytecodeVerificationRemote",
-          "-Xmx768m");
-
   private final Process process;
   private final Path home;
   private final String metrics;
@@ -89,7 +77,7 @@ public final class RunningService implements AutoCloseable {
    * @throws IllegalStateException with its full output, if it exits before it is ready
    */
   public static RunningService start(Path home, int port, Map<String, String> environment) {
-    return start(home, port, environment, SOON);
+    return start(home, port, environment, JavaCommand.FAST_STARTUP);
   }
 
   /** Starts the service with these JVM options as well. */

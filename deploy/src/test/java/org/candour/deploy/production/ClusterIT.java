@@ -39,6 +39,7 @@ import org.candour.application.auth.SessionLimits;
 import org.candour.application.auth.SessionService;
 import org.candour.application.crypto.Secret;
 import org.candour.application.store.WriteConflictException;
+import org.candour.deploy.launch.JavaCommand;
 import org.candour.deploy.webhooks.FakeWebhookReceiver;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -367,12 +368,7 @@ class ClusterIT {
   /** Runs the verification command and returns its output. */
   private String verified() throws IOException, InterruptedException {
     ProcessBuilder command =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Dcandour.home=" + folder.resolve("node-0"),
-            "-jar",
-            Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString(),
-            "verify");
+        new ProcessBuilder(JavaCommand.candour(folder.resolve("node-0"), List.of("verify")));
     command.environment().putAll(on(0));
     Path path = folder.resolve("verified.txt");
     int ended = command.redirectErrorStream(true).redirectOutput(path.toFile()).start().waitFor();

@@ -1,0 +1,17 @@
+package org.candour.deploy;
+
+import org.candour.deploy.launch.SharedService;
+import org.junit.platform.suite.api.IncludeClassNamePatterns;
+import org.junit.platform.suite.api.SelectClasses;
+import org.junit.platform.suite.api.SelectPackages;
+import org.junit.platform.suite.api.Suite;
+
+/**
+ * Runs the users of {@link SharedService} in one process, so that the service and the browser start
+ * once. Failsafe runs classes in alphabetical order, so this long suite starts early.
+ */
+@Suite(failIfNoTests = false)
+@SelectPackages({"org.candour.deploy.browser", "org.candour.deploy.http"})
+@SelectClasses(DailyBackupJobIT.class)
+@IncludeClassNamePatterns(".*IT")
+class BrowserSuiteIT {}

@@ -1,0 +1,43 @@
+package org.candour.deploy.launch;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The start of the command line with which tests run the packaged service and its commands. */
+public final class JavaCommand {
+  /** JVM options for fast startup. Peak performance is lower than in production. */
+  static final List<String> FAST_STARTUP =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          // the default of 48 MB at this level fills up, and methods are then compiled repeatedly
+          "-XX:ReservedCodeCacheSize=160m",
+          // verifying the server's classes takes a fifth of each start
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
+          // a small initial heap is collected dozens of times during startup
+          "-Xms400m",
+          "-XX:MetaspaceSize=256m",
+          "-Xmx768m");
+
+  private JavaCommand() {}
+
+  /** Returns a modifiable list of {@code java} and the options for fast startup. */
+  public static List<String> start() {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(FAST_STARTUP);
+    return command;
+  }
+
+  /** Returns the command that runs {@code candour.jar} on a data directory. */
+  public static List<String> candour(Path home, List<String> arguments) {
+    List<String> command = start();
+    command.add("-Dcandour.home=" + home);
+    command.add("-jar");
+    command.add(Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString());
+    command.addAll(arguments);
+    return command;
+  }
+}
