@@ -1257,7 +1257,7 @@ paths:
       summary: Check whether a person may have been referred before
       description: >
         Send the facts of a referral before making it. Searches the cases that the caller can access for a subject
-        with that name and no conflicting date of birth. The access log of each case found records a search. Maximum
+        with that name and no conflicting date of birth, then for cases that share a family member. The access log of each case found records a search. Maximum
         body size: 256 kB.
       requestBody:
         required: true
@@ -2722,6 +2722,44 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/OwnTasks" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/family:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getFamily
+      tags: [cases]
+      summary: Get the family and household of a case's subject
+      description: >
+        An agency that is asked for a return gets only names, relationships, dates of birth and addresses. To change
+        the family, record an entry: `add-relative`, `change-family-member` or `remove-relative`.
+      responses:
+        "200":
+          description: The people and details that the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Family" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/family/genogram:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getGenogram
+      tags: [cases]
+      summary: Download the genogram
+      description: Not found if the caller can see no relative.
+      responses:
+        "200":
+          description: An SVG image, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         default: { $ref: "#/components/responses/AnyProblem" }
@@ -5495,6 +5533,7 @@ components:
       additionalProperties: false
       properties:
         facts: { $ref: "#/components/schemas/AnswerMap" }
+        relatives: { type: array, maxItems: 60, items: { $ref: "#/components/schemas/ReferredRelative" } }
     FoundCases:
       type: object
       required: [cases]
@@ -5651,6 +5690,12 @@ components:
         type: { type: string, maxLength: 200, description: The id of a review type in the framework. }
         agency: { type: string, maxLength: 200, description: The id of the referring agency. }
         facts: { $ref: "#/components/schemas/AnswerMap" }
+        subject: { $ref: "#/components/schemas/FamilyDetails" }
+        relatives:
+          type: array
+          maxItems: 60
+          description: The family and household. They get ids in order, from `relative-1`, and each may be related to an earlier one.
+          items: { $ref: "#/components/schemas/ReferredRelative" }
         answers: { $ref: "#/components/schemas/AnswerMap" }
         basis: { $ref: "#/components/schemas/Basis" }
         happened: { $ref: "#/components/schemas/GivenWhen" }
@@ -5690,6 +5735,9 @@ components:
         - $ref: "#/components/schemas/RaiseDisagreement"
         - $ref: "#/components/schemas/EscalateDisagreement"
         - $ref: "#/components/schemas/SettleDisagreement"
+        - $ref: "#/components/schemas/AddRelative"
+        - $ref: "#/components/schemas/ChangeFamilyMember"
+        - $ref: "#/components/schemas/RemoveRelative"
         - $ref: "#/components/schemas/NoteScrutiny"
         - $ref: "#/components/schemas/AnswerChallenge"
         - $ref: "#/components/schemas/Agree"
@@ -5718,6 +5766,9 @@ components:
           raise-disagreement: "#/components/schemas/RaiseDisagreement"
           escalate-disagreement: "#/components/schemas/EscalateDisagreement"
           settle-disagreement: "#/components/schemas/SettleDisagreement"
+          add-relative: "#/components/schemas/AddRelative"
+          change-family-member: "#/components/schemas/ChangeFamilyMember"
+          remove-relative: "#/components/schemas/RemoveRelative"
           note-scrutiny: "#/components/schemas/NoteScrutiny"
           answer-challenge: "#/components/schemas/AnswerChallenge"
           agree: "#/components/schemas/Agree"
@@ -6074,6 +6125,87 @@ components:
             step: { type: string, maxLength: 200 }
             rung: { type: integer, minimum: 1, description: "The target escalation level, starting at 1." }
             reason: { type: string, maxLength: 20000 }
+    AddRelative:
+      description: Adds a relative or member of the household, up to 60. Business unit only. Ids are given in order, from `relative-1`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, details]
+          properties:
+            do: { type: string, enum: [add-relative] }
+            details: { $ref: "#/components/schemas/FamilyDetails" }
+    ChangeFamilyMember:
+      description: Changes the given details of a relative or of the subject, and keeps the others. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member, details]
+          properties:
+            do: { type: string, enum: [change-family-member] }
+            member: { type: string, maxLength: 200, description: "A relative's id, or `subject`." }
+            details: { $ref: "#/components/schemas/FamilyDetails" }
+    RemoveRelative:
+      description: Removes a relative from the family. Their details stay in the journal until erased. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member]
+          properties:
+            do: { type: string, enum: [remove-relative] }
+            member: { type: string, maxLength: 200 }
+    FamilyDetails:
+      type: object
+      description: |
+        Details of a person, with values as in `AnswerMap`. `{"notKnown": true}` clears one. A relative needs a name
+        or a relationship. The subject has only `address`, `sex`, `ethnicity`, `disability` and `note`, without any
+        that the framework asks for as a fact.
+
+        - `name`, `also-known-as`, `address`, `disability`, `note`: a line of text.
+        - `relationship`, `second-relationship`: mother, father, parent, sister, brother, sibling,
+          maternal-half-sibling, paternal-half-sibling, mothers-partner, fathers-partner, maternal-grandmother,
+          maternal-grandfather, paternal-grandmother, paternal-grandfather, daughter, son, child, spouse, partner,
+          former-partner, carer, other-relative or unrelated.
+        - `related-to`, `second-related-to`: the id of the person to whom they have that relationship. The default is
+          `subject`.
+        - `born`, `died-on`: a full or partial date. For an unborn baby, `born` is the due date.
+        - `status`: living, unborn or died. `sex`: female, male or other.
+        - `ethnicity`: bangladeshi, chinese, indian, pakistani, other-asian, african, caribbean, other-black,
+          white-and-asian, white-and-black-african, white-and-black-caribbean, other-mixed, white-british,
+          white-irish, gypsy-or-irish-traveller, roma, other-white, arab or other.
+        - `household`, `do-not-contact`: true or false.
+      additionalProperties: true
+      example: { name: Leanne Hartwell, relationship: mother, born: "1999-06-02", household: true }
+    ReferredRelative:
+      type: object
+      required: [details]
+      additionalProperties: false
+      properties:
+        details: { $ref: "#/components/schemas/FamilyDetails" }
+    Family:
+      type: object
+      required: [subject, relatives, notDrawn]
+      additionalProperties: false
+      properties:
+        subject: { $ref: "#/components/schemas/FamilyMember" }
+        relatives: { type: array, items: { $ref: "#/components/schemas/FamilyMember" } }
+        notDrawn: { type: array, items: { $ref: "#/components/schemas/GenogramOmission" } }
+    FamilyMember:
+      type: object
+      required: [member, name, relationship, details]
+      additionalProperties: false
+      properties:
+        member: { type: string, description: The person's id within the case. }
+        name: { type: string, description: "Their name, or a description if it is not known." }
+        relationship: { type: string, description: "Their relationship to the subject, as text." }
+        details: { type: array, items: { $ref: "#/components/schemas/Fact" } }
+    GenogramOmission:
+      type: object
+      description: A person or relationship that the genogram does not show.
+      required: [member, reason]
+      additionalProperties: false
+      properties:
+        member: { type: string }
+        reason: { type: string }
     NoteScrutiny:
       description: Records a scrutineer's comment on a case. It is not binding, but a challenge asks for a response.
       allOf:
@@ -7272,6 +7404,9 @@ components:
             - hold-lifted
             - retention-ended
             - attendance-corrected
+            - relative-added
+            - family-member-changed
+            - relative-removed
             - scrutiny-noted
             - challenge-answered
             - agreed

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.candour.application.files.OpenedFile;
 import org.candour.application.packs.PackService.OpenedPack;
 import org.candour.application.subjectaccess.Bundle;
+import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.DocxWriter;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.PdfPrinter;
@@ -52,6 +53,12 @@ public final class DownloadResponses {
     return download(
             fileName(paper.title(), ".docx"), DocxWriter.TYPE, out -> WORD.write(paper, out))
         .build();
+  }
+
+  /** Sends a drawing as an SVG file. */
+  public static Response svg(String name, Drawing drawing) {
+    byte[] content = drawing.toSvg().getBytes(StandardCharsets.UTF_8);
+    return download(fileName(name, ".svg"), "image/svg+xml", out -> out.write(content)).build();
   }
 
   /** Sends a list as an Excel workbook. */

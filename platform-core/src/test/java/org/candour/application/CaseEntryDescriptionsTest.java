@@ -34,6 +34,7 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -126,6 +127,9 @@ class CaseEntryDescriptionsTest {
       48 Put on hold | Nothing of it can be erased.
       49 Hold lifted
       50 Erased as past its time
+      51 Family member added
+      52 Family member’s details changed | Sam Reed (father).
+      53 Family member removed | Sam Reed (father).
       """;
 
   private static List<JournalEvent> events() {
@@ -214,7 +218,13 @@ class CaseEntryDescriptionsTest {
         ProgressEvent.StepDone.byMail("r1", "returns", 46),
         new RetentionEvent.HoldPlaced(Optional.empty(), Optional.empty(), REASON),
         new RetentionEvent.HoldLifted(Optional.empty(), Optional.empty(), REASON),
-        new RetentionEvent.RetentionEnded(Optional.empty(), Optional.empty()));
+        new RetentionEvent.RetentionEnded(Optional.empty(), Optional.empty()),
+        new FamilyEvent.RelativeAdded(
+            "relative-1",
+            Map.of("name", new Value.Text("Sam Reed"), "relationship", new Value.Choice("father"))),
+        new FamilyEvent.FamilyMemberChanged(
+            "relative-1", Map.of("household", new Value.YesNo(true))),
+        new FamilyEvent.RelativeRemoved("relative-1"));
   }
 
   private static Sitting sitting() {

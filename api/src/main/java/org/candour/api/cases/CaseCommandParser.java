@@ -51,6 +51,10 @@ public final class CaseCommandParser {
               Map.entry("raise-disagreement", CaseCommandParser::raise),
               Map.entry("escalate-disagreement", CaseCommandParser::escalate),
               Map.entry("settle-disagreement", CaseCommandParser::settle),
+              Map.entry("add-relative", (form, framework) -> FamilyCommandParser.add(form)),
+              Map.entry(
+                  "change-family-member", (form, framework) -> FamilyCommandParser.change(form)),
+              Map.entry("remove-relative", (form, framework) -> FamilyCommandParser.remove(form)),
               Map.entry("note-scrutiny", CaseCommandParser::note),
               Map.entry("answer-challenge", CaseCommandParser::answerChallenge),
               Map.entry("agree", CaseCommandParser::agree),
@@ -82,7 +86,8 @@ public final class CaseCommandParser {
         form.text("type"),
         form.text("agency"),
         FrameworkAnswerParsers.facts(framework).parseAll(form, "facts"),
-        answers(form, framework));
+        answers(form, framework),
+        FamilyCommandParser.referred(form));
   }
 
   private static CaseCommand placeholder(JsonRequest form, Framework framework) {

@@ -8,12 +8,16 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Map;
 import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.view.FrameworkAnswerParsers;
 import org.candour.application.Casework;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -41,7 +45,11 @@ public class PreviousReferralsResource {
     Caller caller = callers.caller(partnership);
     Facts facts =
         new Facts(FrameworkAnswerParsers.facts(caller.framework()).parseAll(form, "facts"));
+    List<Map<String, Value>> relatives =
+        FamilyCommandParser.referred(form)
+            .map(ReferralCommand.ReferredFamily::relatives)
+            .orElse(List.of());
     form.validate();
-    return CaseSearchResponse.of(casework.lists().referredBefore(caller.who(), facts));
+    return CaseSearchResponse.of(casework.lists().referredBefore(caller.who(), facts, relatives));
   }
 }

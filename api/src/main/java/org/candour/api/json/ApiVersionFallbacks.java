@@ -14,6 +14,7 @@ import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DutyEvent;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.MeetingEvent;
@@ -98,6 +99,15 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   ActionPlanEvent.ActionAnswered.class,
                   fallbackTo(ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  FamilyEvent.RelativeAdded.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  FamilyEvent.FamilyMemberChanged.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  FamilyEvent.RelativeRemoved.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(ReadKind.ACTIONS, fallbackTo(ReadKind.CASE)),
               Map.entry(ReadKind.SEARCH, new Fallback(DECEMBER_26, ReadKind.CASE)),
               Map.entry(ReadKind.SUBJECT_ACCESS, new Fallback(DECEMBER_26, ReadKind.EXPORT)),

@@ -49,6 +49,7 @@ class CanaryCoverageTest {
           "kinds",
           "mail",
           "meeting",
+          "member",
           "option",
           "outcome",
           "part",
@@ -71,6 +72,8 @@ class CanaryCoverageTest {
       Map.ofEntries(
           Map.entry(Canary.SUBJECT_NAME, "FactsRecorded"),
           Map.entry(Canary.NARRATIVE, "Refer ReviewOpened"),
+          Map.entry(Canary.RELATIVE_NAME, "AddRelative RelativeAdded"),
+          Map.entry(Canary.RELATIVE_NOTE, "ChangeFamilyMember FamilyMemberChanged"),
           Map.entry(Canary.OTHER_REVIEW_NARRATIVE, "OpenReview"),
           Map.entry(Canary.SET_ASIDE_REASON, "SetAside CaseSetAside"),
           Map.entry(Canary.REQUEST_TO_RESPONDENT, "AskAgencies AgenciesAsked"),

@@ -21,6 +21,7 @@ final class CanaryRoutes {
           "GET /p/{partnership}/cases/{reference}/history",
           "getCase",
           "getJournal",
+          "getFamily",
           "exportCase",
           "getAccess",
           "getRetentionOfCase",
@@ -117,6 +118,7 @@ final class CanaryRoutes {
       case "action" -> subject.ids("action").stream().map(number -> "action-" + number).toList();
       case "number" -> path.contains("/actions/") ? subject.ids("action") : List.of("1");
       case "place" -> places(path);
+      case "member" -> List.of("relative-1", "relative-2");
       case "letter" -> List.of("national", "agency", "referrer");
       case "part" -> subject.ids("item");
       case "act" -> List.of(path.contains("/duties/") ? "do" : "decide");

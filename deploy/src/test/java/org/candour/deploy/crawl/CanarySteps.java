@@ -33,6 +33,17 @@ final class CanarySteps {
         .distinct()
         .forEach(paper -> subject.remember("paper", paper));
     subject.remember("entry", subject.entryWith(Canary.SUBJECT_NAME).path("place").asText());
+    recordFamily();
+  }
+
+  private void recordFamily() {
+    String add = "{'do': 'add-relative', 'details': {'name': '$%s', 'relationship': 'mother'}}";
+    subject.onCase(UNIT, add, Canary.RELATIVE_NAME);
+    subject.onCase(
+        UNIT,
+        "{'do': 'change-family-member', 'member': 'relative-1', 'details': {'note': '$RELATIVE_NOTE'}}");
+    subject.onCase(UNIT, add, Canary.REMOVED_RELATIVE);
+    subject.onCase(UNIT, "{'do': 'remove-relative', 'member': 'relative-2'}");
   }
 
   void attach(Role role, String step, Canary canary) {

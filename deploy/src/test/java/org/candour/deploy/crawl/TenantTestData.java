@@ -238,6 +238,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("letter", "referrer");
     post(unit, aCase + "/notes", "{'note': 'note-1', 'text': 'For me.', 'by': '2099-01-01'}");
     all.put("note", "note-1");
+    post(unit, aCase + "/entries", "{'do': 'add-relative', 'details': {'relationship': 'mother'}}");
+    all.put("member", "relative-1");
+    all.put("remove-relative:member", "subject"); // refused, so that the relative remains
     all.put("getDeadlinesSheet:due", "all");
     all.put("getActionsSheet:which", "open");
     all.put("getFiguresSheet:to", "2026-12-31");

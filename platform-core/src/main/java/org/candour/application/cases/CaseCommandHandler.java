@@ -11,6 +11,7 @@ import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CorrectionCommand;
 import org.candour.application.command.DecisionCommand;
 import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.FamilyCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ProgressCommand;
 import org.candour.application.command.ReferralCommand;
@@ -208,6 +209,9 @@ public record CaseCommandHandler(CommandContext change) {
     }
     if (command instanceof CorrectionCommand correctionCommand) {
       return List.of(new CorrectionEventMapper(change, journal).eventFor(correctionCommand));
+    }
+    if (command instanceof FamilyCommand familyCommand) {
+      return List.of(FamilyEventMapper.eventFor(familyCommand, journal.entries()));
     }
     if (command instanceof ScrutinyCommand scrutinyCommand) {
       return List.of(ScrutinyEventMapper.eventFor(scrutinyCommand));

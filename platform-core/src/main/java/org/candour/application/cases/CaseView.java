@@ -18,6 +18,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.family.Family;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.text.CaseEntryFormatter;
 
@@ -36,6 +37,7 @@ import org.candour.engine.text.CaseEntryFormatter;
  * @param papers the papers of the case's reviews, with who may see each
  * @param toDeclare the declarations the viewer must make before any of the case is shown
  * @param limited the reviews that this person does not read in full
+ * @param family the subject, family and household, with the details that the viewer may see
  * @param keeping the viewer's permissions to manage access to the case
  * @param tag the version tag, which changes with every entry and is sent back for optimistic
  *     locking
@@ -59,6 +61,7 @@ public record CaseView(
     List<PaperStatus> papers,
     List<CaseAccessRules.Declaration> toDeclare,
     Set<String> limited,
+    Family family,
     AccessManagement keeping,
     String tag) {
   public CaseView {
@@ -111,6 +114,7 @@ public record CaseView(
         papers,
         toDeclare,
         Set.of(),
+        Family.of(history, assessment.knownAt()).withFacts(assessment.facts(), framework),
         keeping,
         tag);
   }

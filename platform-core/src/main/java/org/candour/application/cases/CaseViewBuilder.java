@@ -68,6 +68,7 @@ public record CaseViewBuilder(RequestContext request) {
         visible.papers(),
         visible.toDeclare(),
         visible.limited(),
+        visible.family().withFacts(assessment.facts(), framework(assessment)),
         accessManagement(caseFile, current),
         JournalWriter.tag(journal.head()).hex());
   }

@@ -50,6 +50,7 @@ record ReviewEventMapper(CommandContext change, PartnershipData.Journal journal)
     }
     events.add(
         new ReviewEvent.ReviewOpened("review-1", refer.type(), refer.agency(), refer.answers()));
+    refer.family().map(FamilyEventMapper::eventsFor).ifPresent(events::addAll);
     return events;
   }
 }

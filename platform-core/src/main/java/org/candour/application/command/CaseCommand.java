@@ -6,6 +6,7 @@ public sealed interface CaseCommand extends Command
         AgencyCommand,
         CorrectionCommand,
         DecisionCommand,
+        FamilyCommand,
         ProgressCommand,
         ReviewCommand,
         ScrutinyCommand,

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.SealedTypes;
 import org.candour.application.command.StoredNames;
 import org.candour.domain.body.ChairTurn;
@@ -118,6 +119,7 @@ public final class JournalFormat {
             .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
             .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
+            .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
             .build();
     subtypes(mapper, JournalEvent.class);
     subtypes(mapper, Value.class);
@@ -194,6 +196,12 @@ public final class JournalFormat {
   interface NamePersonMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> address();
+  }
+
+  /** Omits an absent family, to match requests serialised before the field existed. */
+  interface ReferMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<ReferralCommand.ReferredFamily> family();
   }
 
   private abstract static class PersonIdMixin {

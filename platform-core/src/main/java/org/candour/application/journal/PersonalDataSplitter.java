@@ -16,6 +16,7 @@ import org.candour.application.store.StoredValue;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PersonEvent.HowToReach;
@@ -72,7 +73,11 @@ final class PersonalDataSplitter {
       String field, Value value, JournalEntry entry, String subject, Instant now) {
     boolean hasPlainContent =
         !(value instanceof Value.NotKnown) && !(value instanceof Value.Personal);
-    if (!hasPlainContent || !(value instanceof Value.Text || personal.contains(field))) {
+    boolean isPersonal =
+        value instanceof Value.Text
+            || personal.contains(field)
+            || entry.what() instanceof FamilyEvent;
+    if (!hasPlainContent || !isPersonal) {
       return value;
     }
     byte[] salt = new byte[SALT];

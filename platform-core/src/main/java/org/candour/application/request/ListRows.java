@@ -98,6 +98,11 @@ public final class ListRows {
       return new Found(Source.NAME, 0, "", Optional.empty());
     }
 
+    /** In the name or date of birth of a relative. */
+    public static Found byRelative() {
+      return new Found(Source.NAME, 0, "Family or household member", Optional.empty());
+    }
+
     /** In an entry. */
     public static Found in(long place, String title) {
       return new Found(Source.ENTRY, place, title, Optional.empty());

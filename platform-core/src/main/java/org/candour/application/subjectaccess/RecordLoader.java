@@ -27,9 +27,11 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.family.Family;
 import org.candour.engine.people.PersonRecords;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.text.FormattedEntry;
@@ -55,7 +57,7 @@ record RecordLoader(RequestContext request) {
         }
         names(field, value).forEach(names::add);
       }
-      sections.add(section(words.of(entry), answers));
+      sections.add(section(words.of(entry), familyMemberIn(entry, view), answers));
     }
     List<HeldRecord.Attachment> files = new ArrayList<>();
     for (FileView file :
@@ -142,17 +144,36 @@ record RecordLoader(RequestContext request) {
   private static RecordSection personSection(FormattedEntry entry) {
     return section(
         entry,
+        "",
         entry.answers().stream()
             .<Passage>map(answer -> new Passage.Answer(answer.label(), answer.answer()))
             .toList());
   }
 
-  private static RecordSection section(FormattedEntry entry, List<Passage> answers) {
+  /** Naming a family member in the title makes all their details part of an extract about them. */
+  private static String familyMemberIn(JournalEntry entry, CaseView view) {
+    if (!(entry.what() instanceof FamilyEvent event)) {
+      return "";
+    }
+    Family family =
+        event.member().equals(Family.SUBJECT)
+            ? view.family()
+            : Family.includingRemoved(view.history());
+    return family
+        .member(event.member())
+        .map(member -> String.join("; ", member.identity().names()))
+        .filter(names -> !names.isEmpty())
+        .map(names -> " (" + names + ")")
+        .orElse("");
+  }
+
+  private static RecordSection section(
+      FormattedEntry entry, String titleSuffix, List<Passage> answers) {
     List<Passage> content = new ArrayList<>();
     entry.says().forEach(sentence -> content.add(new Passage.Words(sentence)));
     content.addAll(answers);
     return new RecordSection(
-        "Entry " + entry.entry().place() + ": " + entry.title(),
+        "Entry " + entry.entry().place() + ": " + entry.title() + titleSuffix,
         true,
         entry.when() + ". Recorded by " + entry.by() + ".",
         entry.later().stream().<Passage>map(Passage.Words::new).toList(),

@@ -21,8 +21,12 @@ final class BirthDateQuery {
 
   /** Returns the date in the format in which it is stored. */
   static Optional<String> find(String typed) {
+    return date(typed).map(LondonTime::format);
+  }
+
+  static Optional<LocalDate> date(String typed) {
     Matcher day = DAY.matcher(typed);
-    return day.find() ? day(day).map(LondonTime::format) : Optional.empty();
+    return day.find() ? day(day) : Optional.empty();
   }
 
   /** Returns the query without the date. */

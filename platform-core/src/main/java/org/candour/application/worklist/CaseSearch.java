@@ -1,5 +1,6 @@
 package org.candour.application.worklist;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.FileView;
@@ -35,6 +37,7 @@ import org.candour.application.store.ReadKind;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.family.FamilyMember;
 
 /**
  * Finds cases by name, date of birth or text, and meetings by their minutes and file names.
@@ -81,14 +84,59 @@ record CaseSearch(QueryRunner queries, TenantUser who) {
         NotSearched.BY_CASE_SEARCH);
   }
 
-  /** All cases about a person who seems to be this one. */
-  List<ListRows.CaseRow> about(CaseSubject person) {
-    if (person.names().isEmpty()) {
+  /** All cases about a person who seems to be this one, then those that share a family member. */
+  List<ListRows.CaseRow> about(CaseSubject person, List<CaseSubject> relatives) {
+    List<CaseSubject> family =
+        Stream.concat(Stream.of(person), relatives.stream())
+            .filter(each -> !each.names().isEmpty() && RelativeSearch.isDistinctive(each))
+            .toList();
+    if (person.names().isEmpty() && family.isEmpty()) {
       return List.of();
     }
+    List<CaseRow> cases = accessibleCases();
     List<Match> matches =
-        bySubject(accessibleCases(), subject -> subject.mayBeSamePerson(person), Long.MAX_VALUE);
+        new ArrayList<>(bySubject(cases, person::mayBeSamePerson, Long.MAX_VALUE));
+    matches.addAll(
+        byFamily(
+            without(cases, matches),
+            family.stream().flatMap(RelativeSearch::cluesTo).toList(),
+            other -> family.stream().anyMatch(other::mayBeSamePerson),
+            Long.MAX_VALUE));
     return read(request -> rows(request, matches));
+  }
+
+  private static List<CaseRow> without(List<CaseRow> cases, List<Match> matches) {
+    Set<String> found = matches.stream().map(match -> match.row().id()).collect(Collectors.toSet());
+    return cases.stream().filter(row -> !found.contains(row.id())).toList();
+  }
+
+  /** The cases in which any member of the family matches. */
+  private List<Match> byFamily(
+      List<CaseRow> cases, List<String> clues, Predicate<CaseSubject> isMeant, long limit) {
+    if (cases.isEmpty() || limit <= 0) {
+      return List.of();
+    }
+    Set<String> candidates =
+        queries
+            .read(who, request -> new RelativeSearch(request).candidates(clues))
+            .orElse(Set.of());
+    Set<String> asSubject =
+        cases.stream()
+            .filter(row -> isMeant.test(row.about()))
+            .map(CaseRow::id)
+            .collect(Collectors.toSet());
+    return confirm(
+        cases.stream()
+            .filter(row -> candidates.contains(row.id()) || asSubject.contains(row.id()))
+            .toList(),
+        view ->
+            view.family().members().stream()
+                    .filter(member -> !member.isSubject() || asSubject.contains(view.id()))
+                    .map(FamilyMember::identity)
+                    .anyMatch(isMeant)
+                ? Optional.of(ListRows.Found.byRelative())
+                : Optional.empty(),
+        limit);
   }
 
   private List<CaseRow> accessibleCases() {
@@ -115,7 +163,10 @@ record CaseSearch(QueryRunner queries, TenantUser who) {
 
   private List<Match> byBirth(List<CaseRow> cases, String day, List<String> words, long limit) {
     Predicate<CaseSubject> isBorn = subject -> subject.born().equals(Optional.of(day));
-    List<Match> exact = bySubject(cases, isBorn.and(subject -> subject.matchesName(words)), limit);
+    Predicate<CaseSubject> isMeant = isBorn.and(subject -> subject.matchesName(words));
+    List<Match> exact = new ArrayList<>(bySubject(cases, isMeant, limit));
+    List<String> stored = BirthDateQuery.date(day).map(LocalDate::toString).stream().toList();
+    exact.addAll(byFamily(without(cases, exact), stored, isMeant, limit - exact.size()));
     return exact.isEmpty()
         ? bySubject(cases, isBorn.and(subject -> subject.matchesNameFuzzily(words)), limit)
         : exact;
@@ -131,8 +182,13 @@ record CaseSearch(QueryRunner queries, TenantUser who) {
     }
     List<Match> matches =
         new ArrayList<>(bySubject(cases, subject -> subject.matchesName(words), limit));
-    Set<String> named = matches.stream().map(match -> match.row().id()).collect(Collectors.toSet());
-    List<CaseRow> others = cases.stream().filter(row -> !named.contains(row.id())).toList();
+    matches.addAll(
+        byFamily(
+            without(cases, matches),
+            List.of(String.join(" ", words), typed),
+            person -> person.matchesName(words),
+            limit - matches.size()));
+    List<CaseRow> others = without(cases, matches);
     Predicate<String> matcher = text -> !significant.isEmpty() && contains(text, words);
     MeetingMatches meetings = inMeetings(matcher);
     matches.addAll(byText(others, typed, matcher, meetings.byCase(), limit - matches.size()));

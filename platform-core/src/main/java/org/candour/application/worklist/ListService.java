@@ -2,6 +2,7 @@ package org.candour.application.worklist;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.command.TenantUser;
@@ -12,7 +13,9 @@ import org.candour.document.xlsx.SpreadsheetDownload;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.family.FamilyMember;
 
 /**
  * Queries for the work list, case list and meeting list. Results are empty for a user with no role
@@ -75,7 +78,16 @@ public record ListService(QueryRunner queries) {
    * named in the facts.
    */
   public List<ListRows.CaseRow> referredBefore(TenantUser who, Facts facts) {
-    return new CaseSearch(queries, who).about(CaseSubject.of(facts));
+    return referredBefore(who, facts, List.of());
+  }
+
+  /** Also finds the cases that share a relative, or in which the subject is a relative. */
+  public List<ListRows.CaseRow> referredBefore(
+      TenantUser who, Facts facts, List<Map<String, Value>> relatives) {
+    return new CaseSearch(queries, who)
+        .about(
+            CaseSubject.of(facts),
+            relatives.stream().map(details -> new FamilyMember("", details).identity()).toList());
   }
 
   /** Looks cases up by reference or, failing that, searches names and text. */

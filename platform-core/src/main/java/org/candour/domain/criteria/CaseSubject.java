@@ -59,14 +59,17 @@ public record CaseSubject(List<String> names, Optional<String> born) {
             .filter(name -> !name.isEmpty())
             .distinct()
             .toList(),
-        facts.values().keySet().stream()
-            .filter(
-                id -> facts.of(id) instanceof Value.Moment || facts.of(id) instanceof Value.Partly)
-            .filter(id -> BORN.matcher(id).matches())
-            .sorted()
-            .map(facts::of)
-            .map(Value::words)
-            .findFirst());
+        dateOfBirth(facts).map(Value::words));
+  }
+
+  /** Returns the subject's full or partial date of birth, if the facts hold one. */
+  public static Optional<Value> dateOfBirth(Facts facts) {
+    return facts.values().keySet().stream()
+        .filter(id -> facts.of(id) instanceof Value.Moment || facts.of(id) instanceof Value.Partly)
+        .filter(id -> BORN.matcher(id).matches())
+        .sorted()
+        .map(facts::of)
+        .findFirst();
   }
 
   /**

@@ -24,6 +24,7 @@ public sealed interface JournalEvent
         CorrectionEvent,
         DutyEvent,
         ErasureEvent,
+        FamilyEvent,
         FileEvent,
         InvitationEvent,
         MeetingEvent,

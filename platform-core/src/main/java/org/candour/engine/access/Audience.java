@@ -12,6 +12,11 @@ public enum Audience {
   REVIEW,
   /** Full readers and the referring agency. */
   REFERRAL,
+  /**
+   * Full readers of any review, and the referring agency for what it gave in the referral. An
+   * agency that is asked sees the current names, dates of birth and addresses, but not the entries.
+   */
+  FAMILY,
   /** Full readers, and each agency that the entry names, which does not learn of the others. */
   AGENCY,
   /** Full readers and the step's owner; for a return, the agency that sent it. */

@@ -15,6 +15,7 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -84,6 +85,12 @@ public final class Audiences {
                   ActionPlanEvent.ActionChanged.class,
                   ActionPlanEvent.ActionAnswered.class,
                   ActionPlanEvent.ActionsReminded.class)),
+          Map.entry(
+              Audience.FAMILY,
+              List.of(
+                  FamilyEvent.RelativeAdded.class,
+                  FamilyEvent.FamilyMemberChanged.class,
+                  FamilyEvent.RelativeRemoved.class)),
           Map.entry(Audience.ATTACHMENT, List.of(FileEvent.FileAttached.class)),
           Map.entry(
               Audience.AMENDED_ENTRY,

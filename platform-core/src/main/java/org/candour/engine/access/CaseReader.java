@@ -99,6 +99,16 @@ final class CaseReader {
     return owes || mayExtend(review, step);
   }
 
+  /** Whether an agency that they speak for has been asked for a return in any review. */
+  boolean isAskedForReturn() {
+    return now.reviews().stream()
+        .anyMatch(
+            review ->
+                review.steps().stream()
+                    .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+                    .anyMatch(step -> hasTask(review, step)));
+  }
+
   boolean hasTask(ReviewStepKey task) {
     return now.review(task.review())
         .flatMap(review -> review.step(task.step()).filter(step -> hasTask(review, step)))

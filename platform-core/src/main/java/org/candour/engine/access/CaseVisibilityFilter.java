@@ -1,5 +1,6 @@
 package org.candour.engine.access;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.CaseAssessor;
+import org.candour.engine.family.Family;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
 
@@ -98,7 +100,18 @@ public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId p
             .filter(paper -> narrowed.review(paper.review()).isPresent())
             .toList(),
         List.of(),
-        limited);
+        limited,
+        family(reader, assessment));
+  }
+
+  /** An agency is given the present family only, so it cannot see a person added by mistake. */
+  private Family family(CaseReader reader, Assessment assessment) {
+    if (reader.reads(ReviewType.OF_CASE)) {
+      return Family.of(caseFile.journal(), assessment.knownAt());
+    }
+    return reader.isAskedForReturn()
+        ? Family.of(caseFile.journal(), Instant.MAX).identifyingDetails()
+        : Family.unknown();
   }
 
   private static Set<Long> union(Set<Long> some, Set<Long> others) {

@@ -18,6 +18,7 @@ import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -100,6 +101,7 @@ final class EntryFilter {
       case REFERRAL ->
           Disclosure.wholeIf(
               reads || referralOf(journal, index).filter(this::seesReferral).isPresent());
+      case FAMILY -> Disclosure.wholeIf(reads || isInOwnReferral(journal, index));
       case AGENCY -> reads ? Disclosure.WHOLE : ownPart(agenciesIn(event), reader::speaksFor);
       case TASK -> Disclosure.wholeIf(reads || isShared(event) || isOwnTask(event));
       case DELIBERATION -> Disclosure.wholeIf(reads || isShared(event) || wasPresent(event));
@@ -146,6 +148,17 @@ final class EntryFilter {
     return opening.what() instanceof ReviewOpened opened && opening.stamp().equals(entry.stamp())
         ? Optional.of(opened.review())
         : Optional.empty();
+  }
+
+  /** The family in a referral is stored after the opening of the review. */
+  private boolean isInOwnReferral(List<JournalEntry> journal, int index) {
+    int opening = index;
+    while (opening > 0 && journal.get(opening).what() instanceof FamilyEvent) {
+      opening--;
+    }
+    return journal.get(opening).what() instanceof ReviewOpened opened
+        && journal.get(opening).stamp().equals(journal.get(index).stamp())
+        && reader.referred(opened.review());
   }
 
   private boolean seesReferral(String review) {

@@ -7,6 +7,7 @@ import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.HiddenStep;
+import org.candour.engine.family.Family;
 
 /**
  * A case as one person may currently see it.
@@ -21,6 +22,7 @@ import org.candour.engine.assessment.HiddenStep;
  *     review types are shown
  * @param limited the reviews that they do not read in full, and {@link ReviewType#OF_CASE} if they
  *     read none
+ * @param family the family and household, with the details that they may see
  */
 public record VisibleCase(
     Assessment assessment,
@@ -30,7 +32,8 @@ public record VisibleCase(
     Set<Long> partly,
     List<PaperStatus> papers,
     List<CaseAccessRules.Declaration> toDeclare,
-    Set<String> limited) {
+    Set<String> limited,
+    Family family) {
   public VisibleCase {
     journal = List.copyOf(journal);
     unseen = List.copyOf(unseen);
@@ -50,6 +53,7 @@ public record VisibleCase(
         Set.of(),
         List.of(),
         toDeclare,
-        Set.of());
+        Set.of(),
+        Family.unknown());
   }
 }

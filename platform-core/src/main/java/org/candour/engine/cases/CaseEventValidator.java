@@ -14,6 +14,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -85,6 +86,8 @@ public final class CaseEventValidator {
       CorrectionEventValidator.validate(correctionEvent, context, caseFile, judgement);
     } else if (event instanceof ScrutinyEvent scrutinyEvent) {
       ScrutinyValidator.validate(scrutinyEvent, context, caseFile, judgement);
+    } else if (event instanceof FamilyEvent familyEvent) {
+      FamilyValidator.validate(familyEvent, context, caseFile, judgement);
     } else if (event instanceof AccessEvent accessEvent) {
       new CaseAccessValidator(context, caseFile, judgement).validate(accessEvent);
     } else if (event instanceof ActionPlanEvent actionPlanEvent) {

@@ -11,6 +11,7 @@ import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
@@ -102,6 +103,12 @@ final class CorrectionValidator {
           Reason.integrity(
                   "place", "A hold, its lifting and an erasure stay as they were recorded.")
               .withRemedy("Lift the hold, or put the case on hold again."));
+      return;
+    }
+    if (event instanceof FamilyEvent) {
+      judgement.addViolation(
+          Reason.integrity("place", "The family’s details cannot be corrected in the history.")
+              .withRemedy("Change or remove the person in the family instead."));
       return;
     }
     if (event instanceof GoesByVersion) {

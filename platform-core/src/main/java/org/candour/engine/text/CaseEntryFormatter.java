@@ -15,6 +15,7 @@ import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
@@ -61,7 +62,9 @@ public record CaseEntryFormatter(
   }
 
   private EntryText text(JournalEntry entry) {
-    return CaseEventFormatter.text(entry.what(), names(frameworkOf(entry)));
+    return entry.what() instanceof FamilyEvent event
+        ? FamilyEntryFormatter.text(event, history)
+        : CaseEventFormatter.text(entry.what(), names(frameworkOf(entry)));
   }
 
   private Optional<Framework> frameworkOf(JournalEntry entry) {
@@ -111,6 +114,9 @@ public record CaseEntryFormatter(
 
   /** Returns the fields that an entry answers, in the order they were asked. */
   public List<Field> fields(JournalEntry entry) {
+    if (entry.what() instanceof FamilyEvent event) {
+      return FamilyEntryFormatter.fields(event, history);
+    }
     Map<String, Value> values = entry.what().answers();
     List<Field> fields = new ArrayList<>();
     questions(entry).stream()

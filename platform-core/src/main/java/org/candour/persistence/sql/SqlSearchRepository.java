@@ -1,7 +1,10 @@
 package org.candour.persistence.sql;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.application.search.SearchRepository;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.minutes.MinutesTextRow;
@@ -11,6 +14,33 @@ import org.candour.domain.tenancy.PersonId;
 
 /** The SQL implementation of {@link SearchRepository}. */
 public record SqlSearchRepository(Sql sql) implements SearchRepository {
+  /** The most bytes in a stored line of text, which has up to 200 characters. */
+  private static final int SHORT_VALUE = 850;
+
+  private static final String CONTAINS =
+      "replace(replace(convert(content using utf8mb4), ?, ''), ?, '') collate utf8mb4_general_ci like ?";
+
+  @Override
+  public Set<String> casesWithShortValue(PartnershipId partnership, List<List<String>> groups) {
+    if (groups.isEmpty()) {
+      return Set.of();
+    }
+    List<Object> values = new ArrayList<>(List.of(partnership.value(), SHORT_VALUE));
+    groups.stream()
+        .flatMap(List::stream)
+        .forEach(term -> values.addAll(List.of("'", "’", "%" + term + "%")));
+    String anyGroup =
+        groups.stream()
+            .map(terms -> String.join(" and ", Collections.nCopies(terms.size(), CONTAINS)))
+            .collect(Collectors.joining(" or ", "(", ")"));
+    return Set.copyOf(
+        sql.query(
+            "select distinct subject from personal_value where partnership = ? and length(content) <= ? and "
+                + anyGroup,
+            row -> row.getString(1),
+            values));
+  }
+
   @Override
   public List<OwnNoteRow> notesBy(PartnershipId partnership, PersonId author) {
     return sql.query(

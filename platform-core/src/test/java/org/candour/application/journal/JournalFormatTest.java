@@ -78,6 +78,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -193,6 +194,9 @@ class JournalFormatTest {
         new ValuesErased(List.of(new Erasure(2, "name", "v1")), ANSWERS),
         new ScrutinyNoted(ScrutinyNoted.Note.CHALLENGE, ANSWERS),
         new ChallengeAnswered(4, ANSWERS),
+        new FamilyEvent.RelativeAdded("relative-1", ANSWERS),
+        new FamilyEvent.FamilyMemberChanged("relative-1", ANSWERS),
+        new FamilyEvent.RelativeRemoved("relative-1"),
         new AttendanceCorrected("review-1", "decide", "panel", "m1", "i1", SITTING),
         new Agreed(
             "review-1", "decide", Agreed.Act.EXTEND, "NS-H-1", Optional.of(NOW.day()), ANSWERS),

@@ -7,6 +7,7 @@ import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -40,6 +41,7 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
   public boolean mayBeCorrectedBy(Caller caller) {
     boolean own = entry.stamp().by().person().equals(caller.who().person());
     return !NOTHING_TO_CORRECT.contains(entry.what().getClass())
+        && !(entry.what() instanceof FamilyEvent)
         && !corrected().withdrawn()
         && view.erased().isEmpty()
         && (entry.what() instanceof ScrutinyEvent.ScrutinyNoted

@@ -1,0 +1,45 @@
+package org.candour.application.cases;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.command.FamilyCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.family.Family;
+
+/** Maps commands on the family to events. */
+final class FamilyEventMapper {
+  private FamilyEventMapper() {}
+
+  static JournalEvent eventFor(FamilyCommand command, List<JournalEntry> journal) {
+    if (command instanceof FamilyCommand.AddRelative add) {
+      long added =
+          journal.stream()
+              .filter(entry -> entry.what() instanceof FamilyEvent.RelativeAdded)
+              .count();
+      return new FamilyEvent.RelativeAdded(Family.relativeId(added + 1), add.details());
+    }
+    if (command instanceof FamilyCommand.ChangeFamilyMember change) {
+      return new FamilyEvent.FamilyMemberChanged(change.member(), change.details());
+    }
+    if (command instanceof FamilyCommand.RemoveRelative remove) {
+      return new FamilyEvent.RelativeRemoved(remove.member());
+    }
+    throw new IllegalArgumentException("No events for " + command.getClass());
+  }
+
+  static List<JournalEvent> eventsFor(ReferralCommand.ReferredFamily family) {
+    List<JournalEvent> events = new ArrayList<>();
+    if (!family.subject().isEmpty()) {
+      events.add(new FamilyEvent.FamilyMemberChanged(Family.SUBJECT, family.subject()));
+    }
+    for (int index = 0; index < family.relatives().size(); index++) {
+      events.add(
+          new FamilyEvent.RelativeAdded(
+              Family.relativeId(index + 1L), family.relatives().get(index)));
+    }
+    return events;
+  }
+}

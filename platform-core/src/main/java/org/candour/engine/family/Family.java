@@ -1,0 +1,237 @@
+package org.candour.engine.family;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.Option;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
+
+/**
+ * The subject of a case with their family and household.
+ *
+ * @param relatives everyone but the subject, in the order they were added
+ */
+public record Family(FamilyMember subject, List<FamilyMember> relatives) {
+  /** The member id of the subject. */
+  public static final String SUBJECT = "subject";
+
+  /** The most relatives in one case. */
+  public static final int MAX_RELATIVES = 60;
+
+  private static final Pattern DIED_FACT = Pattern.compile("((child|adult|person|subject)-)?died");
+
+  public Family {
+    relatives = List.copyOf(relatives);
+  }
+
+  /** Returns the id of the nth relative added to a case, counting from 1. */
+  public static String relativeId(long number) {
+    return "relative-" + number;
+  }
+
+  /** Returns a family of which nothing is known. */
+  public static Family unknown() {
+    return new Family(new FamilyMember(SUBJECT, Map.of()), List.of());
+  }
+
+  /** Returns the family as recorded by an instant. A wholly erased relative is left out. */
+  public static Family of(List<JournalEntry> journal, Instant knownAt) {
+    return replay(journal, knownAt, false);
+  }
+
+  /** Returns everyone who was ever recorded, for describing past entries. */
+  public static Family includingRemoved(List<JournalEntry> journal) {
+    return replay(journal, Instant.MAX, true);
+  }
+
+  private static Family replay(List<JournalEntry> journal, Instant knownAt, boolean keepRemoved) {
+    Family family = unknown();
+    for (JournalEntry entry : journal) {
+      if (entry.what() instanceof FamilyEvent event
+          && entry.effective()
+          && !entry.stamp().recorded().isAfter(knownAt)
+          && !(keepRemoved && event instanceof FamilyEvent.RelativeRemoved)) {
+        family = family.after(event);
+      }
+    }
+    return new Family(
+        family.subject,
+        family.relatives.stream().filter(relative -> !relative.details().isEmpty()).toList());
+  }
+
+  /** Returns the family with one event applied. */
+  public Family after(FamilyEvent event) {
+    if (event.member().equals(SUBJECT)) {
+      return new Family(subject.with(event.answers()), relatives);
+    }
+    List<FamilyMember> changed = new ArrayList<>(relatives);
+    if (event instanceof FamilyEvent.RelativeAdded) {
+      changed.add(new FamilyMember(event.member(), event.answers()));
+    } else if (event instanceof FamilyEvent.RelativeRemoved) {
+      changed.removeIf(each -> each.id().equals(event.member()));
+    } else {
+      changed.replaceAll(
+          each -> each.id().equals(event.member()) ? each.with(event.answers()) : each);
+    }
+    return new Family(subject, changed);
+  }
+
+  /** Returns a copy whose subject also has the details that the case's facts hold. */
+  public Family withFacts(Facts facts, Framework framework) {
+    Map<String, Value> known = new HashMap<>();
+    List<String> names = CaseSubject.of(facts).names();
+    if (!names.isEmpty()) {
+      known.put(FamilyFields.NAME, new Value.Text(names.get(0)));
+      known.put(
+          FamilyFields.OTHER_NAMES,
+          new Value.Text(String.join("; ", names.subList(1, names.size()))));
+    }
+    CaseSubject.dateOfBirth(facts).ifPresent(born -> known.put(FamilyFields.BORN, born));
+    known.put(FamilyFields.DIED_ON, facts.of(FamilyFields.DIED_ON));
+    if (facts.values().keySet().stream()
+        .anyMatch(
+            id -> facts.of(id).equals(new Value.YesNo(true)) && DIED_FACT.matcher(id).matches())) {
+      known.put(FamilyFields.STATUS, new Value.Choice(FamilyFields.DIED));
+    }
+    for (Field detail : FamilyFields.ofSubject()) {
+      FamilyFields.factFor(detail.id(), framework)
+          .ifPresent(
+              fact ->
+                  detailFrom(fact, facts.of(fact.id()), detail)
+                      .ifPresent(value -> known.put(detail.id(), value)));
+    }
+    return new Family(subject.with(known), relatives);
+  }
+
+  /**
+   * A framework has its own options, so an answer that is not valid for the detail becomes text.
+   */
+  private static Optional<Value> detailFrom(Field fact, Value value, Field detail) {
+    if (value instanceof Value.NotKnown || value instanceof Value.Erased) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        detail.validate(value).isEmpty() ? value : new Value.Text(fact.words(value)));
+  }
+
+  /** Returns only what an agency needs in order to search its records. */
+  public Family identifyingDetails() {
+    return new Family(
+        only(subject, Set.of(FamilyFields.ADDRESS, FamilyFields.SEX)),
+        relatives.stream().map(relative -> only(relative, FamilyFields.IDENTIFYING)).toList());
+  }
+
+  private static FamilyMember only(FamilyMember member, Set<String> kept) {
+    Map<String, Value> details = new HashMap<>(member.details());
+    details.keySet().retainAll(kept);
+    return new FamilyMember(member.id(), details);
+  }
+
+  /** Returns the subject, then the relatives. */
+  public List<FamilyMember> members() {
+    return Stream.concat(Stream.of(subject), relatives.stream()).toList();
+  }
+
+  public Optional<FamilyMember> member(String id) {
+    return members().stream().filter(member -> member.id().equals(id)).findFirst();
+  }
+
+  /** Returns the relatives with those in the household first. */
+  public List<FamilyMember> householdFirst() {
+    return relatives.stream()
+        .sorted(Comparator.comparing(relative -> !relative.inHousehold()))
+        .toList();
+  }
+
+  /** Returns the details that can be recorded about a member, or about a new relative. */
+  public List<Field> fieldsOf(String member) {
+    return member.equals(SUBJECT)
+        ? FamilyFields.ofSubject()
+        : FamilyFields.ofRelative(othersThan(member));
+  }
+
+  /** Returns the people to whom a member can be related, the subject first. */
+  public List<Option> othersThan(String member) {
+    return members().stream()
+        .filter(other -> !other.id().equals(member))
+        .map(other -> new Option(other.id(), nameWithRelationship(other)))
+        .toList();
+  }
+
+  /** Returns text such as "Leanne Hartwell (mother)", which tells namesakes apart. */
+  public String nameWithRelationship(FamilyMember member) {
+    if (member.isSubject()) {
+      return member.name().orElse("The subject of the review");
+    }
+    String relationship = relationshipOf(member);
+    return member.displayName() + " (" + uncapitalised(relationship) + ")";
+  }
+
+  /** Describes a member from the subject's point of view, such as "Mother’s partner". */
+  public String relationshipOf(FamilyMember member) {
+    if (member.isSubject()) {
+      return "Subject of review";
+    }
+    return toSubject(member)
+        .map(Relationship::label)
+        .or(() -> member.links().stream().flatMap(link -> describe(link).stream()).findFirst())
+        .orElse("Relationship not known");
+  }
+
+  /** Describes each recorded relationship, such as "Former partner of Leanne Hartwell". */
+  public List<String> relationshipsOf(FamilyMember member) {
+    return member.links().stream()
+        .flatMap(link -> member(link.to()).map(other -> describe(link, other)).stream())
+        .toList();
+  }
+
+  private Optional<String> describe(FamilyMember.Link link) {
+    return member(link.to())
+        .map(
+            other ->
+                toSubject(other)
+                    .filter(
+                        first -> isOneWord(first) && link.relationship().throughParent().isEmpty())
+                    .filter(first -> link.relationship().kind() != Relationship.Kind.OTHER)
+                    .map(
+                        first -> first.label() + "’s " + uncapitalised(link.relationship().label()))
+                    .orElseGet(() -> describe(link, other)));
+  }
+
+  private static String describe(FamilyMember.Link link, FamilyMember other) {
+    String name =
+        other.name().orElse(other.isSubject() ? "the subject" : "a person whose name is not known");
+    return link.relationship() == Relationship.UNRELATED
+        ? "Known to " + name
+        : link.relationship().label() + " of " + name;
+  }
+
+  private static boolean isOneWord(Relationship relationship) {
+    return !relationship.label().contains(" ");
+  }
+
+  private static Optional<Relationship> toSubject(FamilyMember member) {
+    return member.links().stream()
+        .filter(link -> link.to().equals(SUBJECT))
+        .map(FamilyMember.Link::relationship)
+        .findFirst();
+  }
+
+  private static String uncapitalised(String text) {
+    return text.substring(0, 1).toLowerCase(Locale.UK) + text.substring(1);
+  }
+}

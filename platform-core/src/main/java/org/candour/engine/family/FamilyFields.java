@@ -1,0 +1,180 @@
+package org.candour.engine.family;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Option;
+import org.candour.domain.framework.Framework;
+
+/** The details that can be recorded about a person. They are the same in every framework. */
+public final class FamilyFields {
+  public static final String NAME = "name";
+  public static final String OTHER_NAMES = "also-known-as";
+  public static final String RELATIONSHIP = "relationship";
+  public static final String RELATED_TO = "related-to";
+  public static final String SECOND_RELATIONSHIP = "second-relationship";
+  public static final String SECOND_RELATED_TO = "second-related-to";
+  public static final String BORN = "born";
+  public static final String STATUS = "status";
+  public static final String DIED_ON = "died-on";
+  public static final String HOUSEHOLD = "household";
+  public static final String ADDRESS = "address";
+  public static final String SEX = "sex";
+  public static final String ETHNICITY = "ethnicity";
+  public static final String DISABILITY = "disability";
+  public static final String NOTE = "note";
+  public static final String DO_NOT_CONTACT = "do-not-contact";
+
+  /** The {@link #STATUS} of a person who has died. */
+  public static final String DIED = "died";
+
+  static final String UNBORN = "unborn";
+
+  /** What an agency needs in order to find a person in its own records. */
+  static final Set<String> IDENTIFYING =
+      Set.of(
+          NAME,
+          OTHER_NAMES,
+          RELATIONSHIP,
+          RELATED_TO,
+          SECOND_RELATIONSHIP,
+          SECOND_RELATED_TO,
+          BORN,
+          STATUS,
+          HOUSEHOLD,
+          ADDRESS);
+
+  /** The ethnic groups of the 2021 census of England and Wales. */
+  private static final List<Option> ETHNIC_GROUPS =
+      List.of(
+          new Option("bangladeshi", "Asian: Bangladeshi"),
+          new Option("chinese", "Asian: Chinese"),
+          new Option("indian", "Asian: Indian"),
+          new Option("pakistani", "Asian: Pakistani"),
+          new Option("other-asian", "Asian: any other background"),
+          new Option("african", "Black: African"),
+          new Option("caribbean", "Black: Caribbean"),
+          new Option("other-black", "Black: any other background"),
+          new Option("white-and-asian", "Mixed: White and Asian"),
+          new Option("white-and-black-african", "Mixed: White and Black African"),
+          new Option("white-and-black-caribbean", "Mixed: White and Black Caribbean"),
+          new Option("other-mixed", "Mixed: any other background"),
+          new Option("white-british", "White British"),
+          new Option("white-irish", "White Irish"),
+          new Option("gypsy-or-irish-traveller", "White: Gypsy or Irish Traveller"),
+          new Option("roma", "White: Roma"),
+          new Option("other-white", "White: any other background"),
+          new Option("arab", "Arab"),
+          new Option("other", "Any other ethnic group"));
+
+  private static final List<Option> RELATIONSHIPS =
+      Arrays.stream(Relationship.values())
+          .map(each -> new Option(each.id(), each.label()))
+          .toList();
+
+  private static final List<Field> COMMON =
+      List.of(
+          field(ADDRESS, "Address", "Include the postcode", FieldKind.TEXT),
+          choice(SEX, "Sex", Arrays.stream(Sex.values()).map(Sex::option).toList()),
+          choice(ETHNICITY, "Ethnicity", ETHNIC_GROUPS),
+          field(DISABILITY, "Health or disability", "", FieldKind.TEXT),
+          field(NOTE, "Note", "For example, where they are living now", FieldKind.TEXT));
+
+  /** The ids by which a framework's own facts about the subject are recognised. */
+  private static final Map<String, Pattern> SUBJECT_FACTS =
+      Map.of(
+          ADDRESS, subjectFact("address"),
+          SEX, subjectFact("sex"),
+          ETHNICITY, subjectFact("ethnicity|ethnic-group"),
+          DISABILITY, subjectFact("disability"));
+
+  private FamilyFields() {}
+
+  /** Returns every detail of the subject. Their name and date of birth are facts of the case. */
+  public static List<Field> ofSubject() {
+    return COMMON;
+  }
+
+  /** Returns the details of the subject that the framework does not already ask for as facts. */
+  public static List<Field> ofSubject(Framework framework) {
+    return COMMON.stream().filter(field -> factFor(field.id(), framework).isEmpty()).toList();
+  }
+
+  /** Returns the framework's fact that holds a detail of the subject, if it has one. */
+  static Optional<Field> factFor(String detail, Framework framework) {
+    Pattern pattern = SUBJECT_FACTS.get(detail);
+    return framework.facts().values().stream()
+        .filter(fact -> pattern != null && pattern.matcher(fact.id()).matches())
+        .findFirst();
+  }
+
+  /**
+   * Returns every detail of a relative.
+   *
+   * @param people those to whom the relative can be related
+   */
+  public static List<Field> ofRelative(List<Option> people) {
+    List<Field> fields =
+        new ArrayList<>(
+            List.of(
+                field(NAME, "Full name", "", FieldKind.TEXT),
+                field(
+                    OTHER_NAMES,
+                    "Also known as",
+                    "Separate names with a semicolon",
+                    FieldKind.TEXT),
+                choice(RELATIONSHIP, "Relationship", RELATIONSHIPS),
+                choice(RELATED_TO, "Relationship to", people),
+                choice(SECOND_RELATIONSHIP, "Second relationship", RELATIONSHIPS),
+                choice(SECOND_RELATED_TO, "Second relationship to", people),
+                field(
+                    BORN,
+                    "Date of birth",
+                    "The year alone is enough. For an unborn baby, enter the due date",
+                    FieldKind.DAY),
+                choice(
+                    STATUS,
+                    "Living, unborn or died",
+                    List.of(
+                        new Option("living", "Living"),
+                        new Option(UNBORN, "Unborn"),
+                        new Option(DIED, "Died"))),
+                field(DIED_ON, "Date of death", "The year alone is enough", FieldKind.DAY),
+                field(
+                    HOUSEHOLD,
+                    "In the same household",
+                    "At the time of the incident",
+                    FieldKind.YES_NO)));
+    fields.addAll(COMMON);
+    fields.add(field(DO_NOT_CONTACT, "Do not contact", "", FieldKind.YES_NO));
+    return List.copyOf(fields);
+  }
+
+  /** Returns the label of an ethnic group. */
+  static String ethnicGroup(String id) {
+    return ETHNIC_GROUPS.stream()
+        .filter(group -> group.id().equals(id))
+        .map(Option::label)
+        .findFirst()
+        .orElse(id);
+  }
+
+  private static Pattern subjectFact(String ids) {
+    return Pattern.compile("((home|child|adult|person|subject)-)?(" + ids + ")");
+  }
+
+  private static Field field(String id, String label, String hint, FieldKind kind) {
+    return new Field(
+        id, label, Optional.of(hint).filter(text -> !text.isEmpty()), kind, List.of(), true);
+  }
+
+  private static Field choice(String id, String label, List<Option> options) {
+    return new Field(id, label, Optional.empty(), FieldKind.CHOICE, options, true);
+  }
+}

@@ -1,0 +1,173 @@
+package org.candour.engine.family;
+
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.time.Age;
+import org.candour.domain.time.PartialDate;
+
+/**
+ * The subject of a case, or a person in their family or household.
+ *
+ * @param details the known details by {@link FamilyFields} id; unknown and erased ones are dropped
+ */
+public record FamilyMember(String id, Map<String, Value> details) {
+  /** A relationship to another member. */
+  public record Link(Relationship relationship, String to) {}
+
+  public FamilyMember {
+    details =
+        details.entrySet().stream()
+            .filter(detail -> isKnown(detail.getValue().open()))
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    Map.Entry::getKey, detail -> detail.getValue().open()));
+  }
+
+  private static boolean isKnown(Value value) {
+    return !(value instanceof Value.NotKnown || value instanceof Value.Erased)
+        && !value.words().isBlank();
+  }
+
+  /** Returns a copy with these details added, replaced or cleared. */
+  public FamilyMember with(Map<String, Value> changes) {
+    Map<String, Value> all = new HashMap<>(details);
+    all.putAll(changes);
+    return new FamilyMember(id, all);
+  }
+
+  public boolean isSubject() {
+    return id.equals(Family.SUBJECT);
+  }
+
+  public Optional<String> name() {
+    return text(FamilyFields.NAME);
+  }
+
+  /** Returns the name, or a description if it is not known. */
+  public String displayName() {
+    return name().orElse(isUnborn() ? "Unborn baby" : "Name not known");
+  }
+
+  public Optional<String> firstName() {
+    return name().map(name -> name.split("\\s+", 2)[0]);
+  }
+
+  public Optional<String> otherNames() {
+    return text(FamilyFields.OTHER_NAMES);
+  }
+
+  /** Returns the full or partial date of birth, or the due date of an unborn baby. */
+  public Optional<Value> born() {
+    return Optional.ofNullable(details.get(FamilyFields.BORN));
+  }
+
+  public Optional<Value> diedOn() {
+    return Optional.ofNullable(details.get(FamilyFields.DIED_ON));
+  }
+
+  public boolean hasDied() {
+    return text(FamilyFields.STATUS).equals(Optional.of(FamilyFields.DIED)) || diedOn().isPresent();
+  }
+
+  public boolean isUnborn() {
+    return text(FamilyFields.STATUS).equals(Optional.of(FamilyFields.UNBORN));
+  }
+
+  /**
+   * Returns the age on a day, or at death. It is empty for an unborn baby, and starts with "c." if
+   * a partial date leaves it uncertain.
+   */
+  public Optional<String> ageOn(LocalDate day) {
+    if (isUnborn() || (hasDied() && diedOn().isEmpty())) {
+      return Optional.empty();
+    }
+    PartialDate until = diedOn().flatMap(Value::knownDay).orElse(PartialDate.of(day));
+    return born()
+        .flatMap(Value::knownDay)
+        .flatMap(
+            born -> {
+              Optional<Age> oldest = Age.on(until.last(), born.first());
+              boolean certain = oldest.equals(Age.on(until.first(), born.last()));
+              return oldest.map(age -> (certain ? "" : "c.") + age.years());
+            });
+  }
+
+  /** Returns the recorded sex, or the one that a relationship such as "mother" implies. */
+  public Optional<Sex> sex() {
+    return text(FamilyFields.SEX)
+        .flatMap(Sex::of)
+        .or(() -> links().stream().flatMap(link -> link.relationship().sex().stream()).findFirst());
+  }
+
+  public Optional<String> ethnicity() {
+    return text(FamilyFields.ETHNICITY).map(FamilyFields::ethnicGroup);
+  }
+
+  public Optional<String> disability() {
+    return text(FamilyFields.DISABILITY);
+  }
+
+  public Optional<String> address() {
+    return text(FamilyFields.ADDRESS);
+  }
+
+  public Optional<String> note() {
+    return text(FamilyFields.NOTE);
+  }
+
+  /** Whether they are recorded as living with the subject. */
+  public boolean inHousehold() {
+    return isSubject() || answered(FamilyFields.HOUSEHOLD, true);
+  }
+
+  /** Whether they are recorded as not living with the subject. */
+  public boolean livesElsewhere() {
+    return !hasDied() && answered(FamilyFields.HOUSEHOLD, false);
+  }
+
+  public boolean doNotContact() {
+    return answered(FamilyFields.DO_NOT_CONTACT, true);
+  }
+
+  /** Returns their relationships. One that names no other person is to the subject. */
+  public List<Link> links() {
+    return Stream.of(
+            link(FamilyFields.RELATIONSHIP, FamilyFields.RELATED_TO),
+            link(FamilyFields.SECOND_RELATIONSHIP, FamilyFields.SECOND_RELATED_TO))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Returns the names and date of birth, for search and for matching people across cases. */
+  public CaseSubject identity() {
+    Stream<String> aliases = otherNames().stream().flatMap(all -> Arrays.stream(all.split(";")));
+    return new CaseSubject(
+        Stream.concat(name().stream(), aliases)
+            .map(String::strip)
+            .filter(name -> !name.isEmpty())
+            .toList(),
+        born().filter(day -> !isUnborn()).map(Value::words));
+  }
+
+  private Optional<Link> link(String relationship, String to) {
+    return text(relationship)
+        .flatMap(Relationship::of)
+        .map(found -> new Link(found, text(to).orElse(Family.SUBJECT)));
+  }
+
+  private boolean answered(String detail, boolean yes) {
+    return details.get(detail) instanceof Value.YesNo answer && answer.yes() == yes;
+  }
+
+  private Optional<String> text(String detail) {
+    return Optional.ofNullable(details.get(detail)).map(value -> value.words().strip());
+  }
+}

@@ -1,0 +1,37 @@
+package org.candour.engine.text;
+
+import java.util.List;
+import org.candour.domain.form.Field;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.family.Family;
+
+/** Describes changes to the family. Titles appear in lists, so they never include a name. */
+final class FamilyEntryFormatter {
+  private FamilyEntryFormatter() {}
+
+  static EntryText text(FamilyEvent event, List<JournalEntry> history) {
+    if (event instanceof FamilyEvent.RelativeAdded) {
+      return EntryText.of("Family member added");
+    }
+    if (event.member().equals(Family.SUBJECT)) {
+      return EntryText.of("Subject’s details recorded");
+    }
+    Family family = Family.includingRemoved(history);
+    return EntryText.of(
+        event instanceof FamilyEvent.RelativeRemoved
+            ? "Family member removed"
+            : "Family member’s details changed",
+        family
+            .member(event.member())
+            .map(member -> family.nameWithRelationship(member) + ".")
+            .stream()
+            .toArray(String[]::new));
+  }
+
+  static List<Field> fields(FamilyEvent event, List<JournalEntry> history) {
+    return Family.includingRemoved(history).fieldsOf(event.member()).stream()
+        .filter(field -> event.answers().containsKey(field.id()))
+        .toList();
+  }
+}

@@ -1,0 +1,99 @@
+package org.candour.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.family.Families.details;
+import static org.candour.engine.PeopleFixtures.CLERK;
+import static org.candour.engine.PeopleFixtures.MANAGER;
+
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.access.VisibleCase;
+import org.candour.engine.family.Family;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FamilyRulesTest {
+  private static final CaseScenario WITH_MOTHER =
+      CaseScenario.referred()
+          .by(MANAGER)
+          .does(
+              added(
+                  1,
+                  "name=Ann Reed;relationship=mother;born=1990;address=1 High Street;ethnicity=roma;disability=Deaf;note=In a refuge;do-not-contact=yes"));
+
+  private static JournalEvent added(int number, String details) {
+    return new FamilyEvent.RelativeAdded(Family.relativeId(number), details(details));
+  }
+
+  private static VisibleCase seenBy(PersonId person, CaseScenario scenario) {
+    return Engine.visibleTo(
+        scenario.caseFile(), scenario.assessment(), scenario.assessment(), person);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "address=1 High Street, name",
+    "name=Al;born=2030-01-01, born",
+    "name=Al;born=2000;died-on=1999, died-on",
+    "name=Al;status=living;died-on=1999, died-on",
+    "name=Al;relationship=son;related-to=relative-2, related-to",
+    "name=Al;relationship=son;related-to=relative-9, related-to",
+    "name=Al;related-to=relative-1, relationship",
+    "name=Al;relationship=son;second-relationship=father;second-related-to=relative-1, relationship"
+  })
+  void refuses_bad_details_on_the_field_concerned(String details, String field) {
+    assertThat(WITH_MOTHER.by(MANAGER).isRefused(added(2, details)))
+        .extracting(Reason::field)
+        .containsExactly(Optional.of(field));
+  }
+
+  @Test
+  void accepts_a_relative_with_no_name_and_a_baby_who_is_due() {
+    CaseScenario scenario =
+        WITH_MOTHER
+            .by(MANAGER)
+            .does(
+                added(2, "relationship=father"),
+                added(3, "relationship=sibling;status=unborn;born=2026-06"));
+
+    assertThat(seenBy(MANAGER, scenario).family().relatives()).hasSize(3);
+  }
+
+  @Test
+  void only_the_business_unit_changes_the_family_after_referral() {
+    assertThat(WITH_MOTHER.by(PeopleFixtures.OFFICER).isRefused(added(2, "relationship=father")))
+        .extracting(Reason::kind)
+        .containsExactly(Reason.Kind.AUTHORITY);
+  }
+
+  @Test
+  void an_entry_cannot_be_corrected_because_the_new_value_might_not_be_erasable() {
+    JournalEvent correction =
+        CaseScenario.corrects(WITH_MOTHER.last().place(), "ethnicity", new Value.Choice("arab"));
+
+    assertThat(WITH_MOTHER.by(MANAGER).isRefused(correction)).isNotEmpty();
+  }
+
+  @Test
+  void an_agency_sees_nothing_until_asked_and_then_only_what_it_needs_to_search() {
+    assertThat(seenBy(CLERK, WITH_MOTHER).family().relatives()).isEmpty();
+
+    VisibleCase asked =
+        seenBy(
+            CLERK,
+            WITH_MOTHER
+                .by(MANAGER)
+                .does(added(2, "name=Wrong Person"), new FamilyEvent.RelativeRemoved("relative-2"))
+                .asked());
+
+    assertThat(asked.family().relatives()).hasSize(1);
+    assertThat(asked.family().relatives().get(0).details())
+        .containsOnlyKeys("name", "relationship", "born", "address");
+    assertThat(asked.journal()).noneMatch(entry -> entry.what() instanceof FamilyEvent);
+  }
+}
