@@ -62,6 +62,7 @@
     <jasperreports-fonts.version>7.1.1</jasperreports-fonts.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <velocity.version>2.4.1</velocity.version>
+    <commonmark.version>0.27.0</commonmark.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <slf4j.version>1.7.36</slf4j.version>
     <govuk-frontend.version>5.14.0</govuk-frontend.version>
@@ -253,6 +254,12 @@
         <groupId>org.apache.velocity</groupId>
         <artifactId>velocity-engine-core</artifactId>
         <version>${velocity.version}</version>
+      </dependency>
+      <!-- renders the user guide -->
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

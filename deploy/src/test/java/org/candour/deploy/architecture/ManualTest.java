@@ -101,10 +101,11 @@ class ManualTest {
     }
   }
 
-  /** Checks that a page is neither build output nor hidden. */
+  /** Checks that a page is neither build output nor hidden, except in {@code .github}. */
   private static boolean isSourcePage(Path page) {
     return Stream.of(page.toString().split("/"))
-        .noneMatch(part -> part.equals("target") || part.startsWith("."));
+        .noneMatch(
+            part -> part.equals("target") || (part.startsWith(".") && !part.equals(".github")));
   }
 
   private static String text(Path page) {

@@ -124,6 +124,7 @@ final class CanaryRoutes {
       case "act" -> List.of(path.contains("/duties/") ? "do" : "decide");
       case "version" -> List.of("1");
       case "template" -> List.of("children");
+      case "guide" -> List.of("index");
       case "chapter" -> List.of("bodies");
       case "spot" -> List.of("changes");
       case "duty" -> List.of("yearly-report");

@@ -211,6 +211,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("version", Integer.toString(newest(story)));
     all.put("versions/compare:from", Integer.toString(newest(story)));
     all.put("problem", "refused");
+    all.put("guide", "index");
     all.put("rung", "1");
     all.put("text", file.path("reference").asText());
     all.put("field", "happened");
