@@ -101,12 +101,13 @@ class BundledFrameworkContentTest {
         BundledFrameworks.framework(partnership).version());
   }
 
-  /** Rule ids come from the rule inventory, which covers each partnership's documents in full. */
+  /** Apart from national rules, ids come from the inventory of each partnership's documents. */
   @ParameterizedTest
   @MethodSource("shipped")
   void has_no_rule_that_the_inventory_does_not_know(PartnershipId partnership) {
     Set<String> unknown = new TreeSet<>(BundledFrameworks.framework(partnership).rules().keySet());
     unknown.removeAll(inventory());
+    unknown.removeIf(id -> id.startsWith("NA-"));
     assertEquals(Set.of(), unknown);
   }
 

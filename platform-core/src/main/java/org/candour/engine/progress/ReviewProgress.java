@@ -91,10 +91,14 @@ public record ReviewProgress(
         .min(StepDeadline.SOONEST);
   }
 
+  /** A step with no stage, or left over from an earlier one, ranks with the current stage. */
   private static int stageIndex(StepStatus step, List<ReviewStage> stages) {
     int index = 0;
-    while (index < stages.size() && !stages.get(index).contains(step.step().id())) {
-      index++;
+    for (int i = 0; i < stages.size(); i++) {
+      ReviewStage stage = stages.get(i);
+      if (stage.state() == ReviewStage.State.CURRENT || stage.contains(step.step().id())) {
+        index = i;
+      }
     }
     return index;
   }

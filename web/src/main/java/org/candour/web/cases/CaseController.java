@@ -116,6 +116,17 @@ public class CaseController {
     return showSubpage(partnership, reference, security, "meetings", "meetings", MeetingLine::of);
   }
 
+  /** Shows the administrative tasks of the case. */
+  @GET
+  @Path("manage")
+  public Response manage(
+      @PathParam("partnership") String partnership,
+      @PathParam("reference") String reference,
+      @Context SecurityContext security) {
+    return showSubpage(
+        partnership, reference, security, "manage", "manage case", ManageCasePage::of);
+  }
+
   /** Redirects to the page where a due task is done, or to its status if it cannot be done yet. */
   @GET
   @Path("task/{review}/{step}")

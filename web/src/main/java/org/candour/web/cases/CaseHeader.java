@@ -11,7 +11,6 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.OpenedByMistake;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -22,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The header shown on every page of a case.
  *
- * @param who the subject of the case; empty until a name is known. Never put in the page title,
- *     which browsers store
  * @param mistake the notice that the case was opened by mistake; its strings are empty otherwise
  * @param erased the date on which the case was erased at the end of its retention period; empty if
  *     it was not
@@ -33,9 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record CaseHeader(
     String reference,
     String title,
-    String who,
-    String caption,
-    List<String> types,
+    CaseIdentity identity,
     String base,
     List<Link> tabs,
     Mistake mistake,
@@ -78,7 +73,7 @@ public record CaseHeader(
     private static String says(OpenedByMistake openedByMistake) {
       return "This case was opened by mistake. It was closed on "
           + openedByMistake.when().words()
-          + ", stays in the record and is owed nothing.";
+          + ". Its history is kept, and it has no tasks.";
     }
 
     private static String why(CaseView view, OpenedByMistake openedByMistake) {
@@ -92,8 +87,9 @@ public record CaseHeader(
   }
 
   /**
-   * Builds the header with one tab active: empty, {@code /steps}, {@code /timeline}, {@code
-   * /history}, {@code /actions}, {@code /files}, {@code /scrutiny} or {@code /readings}.
+   * Builds the header of a page.
+   *
+   * @param activeTab the page's path below the case's URL, which selects its {@link CaseTab}
    */
   public static CaseHeader of(CaseView view, String activeTab) {
     Caller caller = view.caller();
@@ -101,15 +97,9 @@ public record CaseHeader(
     return new CaseHeader(
         view.reference(),
         view.title(),
-        CaseSubject.of(view.assessment().facts()).words(),
-        caption(view, activeTab),
-        view.assessment().reviews().stream()
-            .map(ReviewStatus::type)
-            .map(t -> t.name())
-            .distinct()
-            .toList(),
+        CaseIdentity.of(view),
         base,
-        view.isLimited() ? limitedTabs(base, activeTab) : tabs(caller, base, activeTab),
+        CaseTab.links(view, base, activeTab),
         Mistake.of(view, base),
         view.erased().map(LondonTime::format).orElse(""),
         caller.runs() && view.assessment().mistake().isEmpty() ? base + "/set-aside" : "");
@@ -123,9 +113,7 @@ public record CaseHeader(
         ? new CaseHeader(
             reference,
             title,
-            who,
-            caption,
-            types,
+            identity,
             base,
             tabs,
             new Mistake(
@@ -137,42 +125,6 @@ public record CaseHeader(
             erased,
             setAside)
         : this;
-  }
-
-  private static List<Link> limitedTabs(String base, String open) {
-    return List.of(
-        tab("Case", base, "", open),
-        tab("History", base, "/history", open),
-        tab("Actions", base, "/actions", open),
-        tab("Files", base, "/files", open));
-  }
-
-  /** Returns the tabs. The access log tab is shown only to users who may see the log. */
-  private static List<Link> tabs(Caller caller, String base, String open) {
-    List<Link> tabs =
-        List.of(
-            tab("Case", base, "", open),
-            tab("All steps", base, "/steps", open),
-            tab("Timeline", base, "/timeline", open),
-            tab("History", base, "/history", open),
-            tab("Actions", base, "/actions", open),
-            tab("Files", base, "/files", open),
-            tab("Scrutiny", base, "/scrutiny", open),
-            tab("Who has opened it", base, "/readings", open));
-    return caller.maySeeAccessLog() ? tabs : tabs.subList(0, tabs.size() - 1);
-  }
-
-  /**
-   * Returns the case's name on a tab. On the overview, returns its reference unless the title
-   * contains it.
-   */
-  private static String caption(CaseView view, String open) {
-    boolean holds = view.title().contains(view.reference());
-    return open.isEmpty() ? holds ? "" : "Case " + view.reference() : name(view);
-  }
-
-  private static Link tab(String text, String base, String path, String open) {
-    return new Link(text, base + path, path.equals(open));
   }
 
   /** Returns the case's display name, with its reference and the subject's initials. */

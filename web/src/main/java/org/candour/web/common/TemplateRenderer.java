@@ -59,6 +59,7 @@ public class TemplateRenderer {
             ",",
             ROOT + "common/layout.vm",
             ROOT + "common/parts.vm",
+            ROOT + "cases/parts.vm",
             ROOT + "form/fields.vm",
             ROOT + "subjectaccess/parts.vm",
             ROOT + "actions/parts.vm",

@@ -1,0 +1,42 @@
+package org.candour.web.cases;
+
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** The short date formats of the case page. Some omit the year of a date that is near. */
+final class CaseDates {
+  private static final DateTimeFormatter DAY_MONTH = pattern("d MMM");
+  private static final DateTimeFormatter WEEKDAY = pattern("EEEE d MMMM");
+
+  private CaseDates() {}
+
+  /** The US locale abbreviates September to three letters, like every other month. */
+  private static DateTimeFormatter pattern(String pattern) {
+    return DateTimeFormatter.ofPattern(pattern, Locale.US);
+  }
+
+  /** Formats as "5 Jan 2027". */
+  static String brief(LocalDate day) {
+    return dayAndMonth(day) + " " + day.getYear();
+  }
+
+  /** Formats as "5 Jan". */
+  static String dayAndMonth(LocalDate day) {
+    return DAY_MONTH.format(day);
+  }
+
+  /** Formats as "5 Jan", with the year unless the date is within a few months of today. */
+  static String brief(LocalDate day, LocalDate today) {
+    return isNear(day, today) ? dayAndMonth(day) : brief(day);
+  }
+
+  /** Formats as "Tuesday 5 January", with the year unless the date is near. */
+  static String full(LocalDate day, LocalDate today) {
+    return WEEKDAY.format(day) + (isNear(day, today) ? "" : " " + day.getYear());
+  }
+
+  private static boolean isNear(LocalDate day, LocalDate today) {
+    return day.isAfter(today.minusMonths(3)) && day.isBefore(today.plusMonths(3));
+  }
+}

@@ -1,0 +1,107 @@
+package org.candour.web.cases;
+
+import java.time.LocalDate;
+import java.time.Period;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * The identity banner of a case. Like {@link CaseSubject}, it recognises facts by their ids.
+ *
+ * @param name the person's name, or the case's title until one is known. Never put it in the page
+ *     title, which browsers store
+ */
+public record CaseIdentity(String name, List<Detail> details) {
+  private static final Pattern BORN = Pattern.compile("(.*-)?born(-on)?|.*date-of-birth.*");
+  private static final Pattern INCIDENT = Pattern.compile("incident-(on|at|date)|died-on");
+  private static final Pattern DIED = Pattern.compile("(.*-)?died");
+  private static final Pattern HARMED = Pattern.compile("(.*-)?seriously-harmed");
+
+  /** One labelled value in the banner. */
+  public record Detail(String label, String value) {}
+
+  static CaseIdentity of(CaseView view) {
+    Facts facts = view.assessment().facts();
+    CaseSubject subject = CaseSubject.of(facts);
+    List<Detail> details = new ArrayList<>();
+    add(details, "Also known as", subject.names().stream().skip(1), ", ");
+    add(details, "Date of birth", subject.born().map(born -> born + age(view)).stream(), "");
+    add(details, "Reference", Stream.of(view.reference()), "");
+    add(
+        details,
+        "Type",
+        view.assessment().reviews().stream().map(review -> review.type().name()).distinct(),
+        "; ");
+    add(
+        details,
+        "Incident",
+        Stream.concat(harm(facts).stream(), date(facts, INCIDENT).map(CaseDates::brief).stream()),
+        ", ");
+    return new CaseIdentity(subject.names().stream().findFirst().orElse(view.title()), details);
+  }
+
+  private static void add(List<Detail> details, String label, Stream<String> parts, String glue) {
+    String value = parts.collect(Collectors.joining(glue));
+    if (!value.isEmpty()) {
+      details.add(new Detail(label, value));
+    }
+  }
+
+  /** The age of a person who died is their age at the incident. */
+  private static String age(CaseView view) {
+    Facts facts = view.assessment().facts();
+    boolean died = isYes(facts, DIED);
+    Optional<LocalDate> on =
+        died ? date(facts, INCIDENT) : Optional.of(LondonTime.dayOf(view.assessment().about()));
+    return date(facts, BORN)
+        .flatMap(born -> on.map(day -> Period.between(born, day)))
+        .filter(age -> !age.isNegative())
+        .map(age -> (died ? " (aged " : " (age ") + describe(age) + ")")
+        .orElse("");
+  }
+
+  private static String describe(Period age) {
+    if (age.getYears() > 0) {
+      return Integer.toString(age.getYears());
+    }
+    return age.getMonths() > 0
+        ? age.getMonths() + (age.getMonths() == 1 ? " month" : " months")
+        : "under 1 month";
+  }
+
+  private static Optional<String> harm(Facts facts) {
+    if (isYes(facts, DIED)) {
+      return Optional.of("Death");
+    }
+    return isYes(facts, HARMED) ? Optional.of("Serious harm") : Optional.empty();
+  }
+
+  private static boolean isYes(Facts facts, Pattern id) {
+    return matching(facts, id)
+        .anyMatch(value -> value instanceof Value.YesNo answer && answer.yes());
+  }
+
+  private static Optional<LocalDate> date(Facts facts, Pattern id) {
+    return matching(facts, id)
+        .flatMap(value -> value.moment().stream())
+        .map(EventTime::day)
+        .findFirst();
+  }
+
+  private static Stream<Value> matching(Facts facts, Pattern id) {
+    return facts.values().keySet().stream()
+        .filter(fact -> id.matcher(fact).matches())
+        .sorted()
+        .map(facts::of);
+  }
+}

@@ -1,0 +1,66 @@
+package org.candour.web.cases;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.web.common.Link;
+
+/** The tabs of a case, in order. A tab is omitted for a reader who cannot use it. */
+enum CaseTab {
+  OVERVIEW("Overview", "", view -> true, "/steps", "/timeline", "/known"),
+
+  MEETINGS("Meetings", "/meetings", view -> !view.isLimited()),
+
+  DOCUMENTS("Documents", "/files", view -> true, "/papers", "/letters"),
+
+  ACTIONS("Actions", "/actions", view -> true),
+
+  NOTES("Notes", "/notes", view -> true),
+
+  HISTORY("History", "/history", view -> true, "/readings"),
+
+  SCRUTINY("Scrutiny", "/scrutiny", CaseTab::isScrutinised),
+
+  MANAGE("Manage case", "/manage", view -> !view.isLimited());
+
+  private final String label;
+  private final String path;
+
+  @SuppressWarnings("ImmutableEnumChecker") // stateless lambdas
+  private final Predicate<CaseView> visible;
+
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+  private final List<String> subpages;
+
+  CaseTab(String label, String path, Predicate<CaseView> visible, String... subpages) {
+    this.label = label;
+    this.path = path;
+    this.visible = visible;
+    this.subpages = List.of(subpages);
+  }
+
+  /**
+   * Returns the tabs that the reader can use.
+   *
+   * @param page the path of the current page below the case's URL
+   */
+  static List<Link> links(CaseView view, String base, String page) {
+    return Arrays.stream(values())
+        .filter(tab -> tab.visible.test(view))
+        .map(
+            tab ->
+                new Link(
+                    tab.label,
+                    base + tab.path,
+                    tab.path.equals(page) || tab.subpages.contains(page)))
+        .toList();
+  }
+
+  private static boolean isScrutinised(CaseView view) {
+    return !view.isLimited()
+        && (view.caller().scrutinises()
+            || view.history().stream().anyMatch(entry -> entry.what() instanceof ScrutinyEvent));
+  }
+}

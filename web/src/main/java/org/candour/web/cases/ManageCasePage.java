@@ -1,0 +1,65 @@
+package org.candour.web.cases;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.cases.CaseView;
+
+/** View model of the Manage case tab: the administrative tasks that the user may carry out. */
+public record ManageCasePage(CaseHeader head, List<Option> options) {
+
+  /** A link to one task, with a sentence that explains it. */
+  public record Option(String title, String description, String href) {}
+
+  static ManageCasePage of(CaseView view) {
+    CaseHeader head = CaseHeader.of(view, "/manage");
+    String base = head.base();
+    boolean live = view.assessment().mistake().isEmpty() && !view.isLimited();
+    List<Option> options = new ArrayList<>();
+    if (live) {
+      options.add(
+          new Option(
+              "Change case details",
+              "Correct or add to the details given in the referral.",
+              base + "/facts"));
+    }
+    if (view.keeping().keeps()) {
+      options.add(
+          new Option(
+              "Who can see this case",
+              "Answer access requests, name agency contacts and record conflicts of interest.",
+              base + "/access"));
+    }
+    options.add(
+        new Option(
+            "Declare a conflict of interest",
+            "Withdraw from this case. You will no longer be able to open it.",
+            base + "/conflict"));
+    if (live) {
+      options.add(
+          new Option(
+              "Open another review",
+              "Start a different type of review about the same person.",
+              base + "/reviews/open"));
+    }
+    if (view.caller().runs()) {
+      options.add(
+          new Option(
+              "Retention and legal holds",
+              "See when this case is due for disposal, or place a legal hold on it.",
+              base + "/retention"));
+      options.add(
+          new Option(
+              "Erase stored data",
+              "Permanently erase selected personal data from this case.",
+              base + "/erasure"));
+    }
+    if (!head.setAside().isEmpty()) {
+      options.add(
+          new Option(
+              "Close a case opened by mistake",
+              "Close a duplicate or mistaken referral. Its history is kept.",
+              head.setAside()));
+    }
+    return new ManageCasePage(head, options);
+  }
+}
